@@ -48,11 +48,44 @@ public sealed record AudiencePreview(
 /// <param name="Orders">The number of orders that were not cancelled.</param>
 /// <param name="Spent">The total spend after refunds, in minor units of the base currency.</param>
 public sealed record AudienceMember(
-    string CustomerId, DateTimeOffset? EnteredAt, string? Segment, int Orders, long Spent);
+    string CustomerId, DateTimeOffset? EnteredAt, string? Segment, int Orders, long Spent)
+{
+    /// <summary>Up to 20 products that make the customer a member, such as the cart.</summary>
+    public IReadOnlyList<MemberProduct> MatchedProducts { get; init; } = [];
+}
+
+/// <summary>A product that makes a customer a member of an audience.</summary>
+public sealed record MemberProduct
+{
+    /// <summary>Product id.</summary>
+    public required string ProductId { get; init; }
+
+    /// <summary>Why it matched: "cart", "viewed", "due", "ordered" or "other". More values may be added.</summary>
+    public required string Reason { get; init; }
+
+    /// <summary>The name in the catalogue; null if unknown.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The list price in minor units of the base currency; null if unknown.</summary>
+    public long? Price { get; init; }
+
+    /// <summary>The URL of the product's page; null if unknown.</summary>
+    public string? Url { get; init; }
+
+    /// <summary>The URL of the main image; null if unknown.</summary>
+    public string? ImageUrl { get; init; }
+
+    /// <summary>The units in the customer's open cart; null if there are none.</summary>
+    public int? Quantity { get; init; }
+}
 
 /// <summary>A standard audience.</summary>
 /// <param name="Id">A stable id, for example "abandoned-cart".</param>
 /// <param name="Name">A name for the audience.</param>
 /// <param name="Description">Who is in it.</param>
 /// <param name="Condition">The condition, with values that suit the shop.</param>
-public sealed record AudienceTemplate(string Id, string Name, string Description, string Condition);
+public sealed record AudienceTemplate(string Id, string Name, string Description, string Condition)
+{
+    /// <summary>The data that the template needs and the shop has not sent; null if it can be used.</summary>
+    public string? MissingData { get; init; }
+}

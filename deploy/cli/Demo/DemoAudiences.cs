@@ -7,7 +7,7 @@ namespace Ecom.Cli.Demo;
 internal static class DemoAudiences
 {
     private const string Browsed =
-        """count_events("Product Viewed", "14d", not followed_by("Order Completed", "group")) >= 1""";
+        """count_events("Product Viewed", "14d", not has_event("Order Completed", "group", "90d")) >= 1""";
 
     private static readonly (string Name, string Condition, double ControlShare)[] _audiences =
     [
@@ -15,7 +15,7 @@ internal static class DemoAudiences
         ("Welcome series", "days_since_first_order <= 30", 0),
         ("Abandoned carts", "cart_items >= 1 and minutes_since_cart >= 60", 0),
         ("Browsed only", $"{Browsed} and not in_audience(\"Abandoned carts\")", 0),
-        ("Time to reorder", "days_until_replenishment <= 7", 0),
+        ("Time to reorder", "days_until_replenishment <= 0", 0),
         ("Birthday soon", "days_until_birthday <= 14", 0),
         ("We miss you", "days_since_order >= 45", 0.2),
         (DemoCampaigns.Audience, "orders >= 0", 0),

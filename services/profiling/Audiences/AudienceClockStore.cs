@@ -38,9 +38,10 @@ internal sealed class AudienceClockStore(
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var (active, _) = await members.ReadActiveAsync(connection, cancellation);
+        string[] counted = [.. active?.Fields.All.Select(one => one.DailyEvents?.Name).OfType<string>() ?? []];
         await connection.ExecuteAsync(
             Build(active),
-            new { hour, Windows = CustomerFields.EventDays },
+            new { hour, counted, Windows = CustomerFields.EventDays },
             cancellation,
             timeoutSeconds: 0);
         await connection.ExecuteAsync(
@@ -163,6 +164,9 @@ internal sealed class AudienceClockStore(
                     select owner, day from custom_events
                     union all
                     select coalesce('c:' || customer_id, 'b:' || anonymous_id), day from order_events
+                    union all
+                    select coalesce('c:' || customer_id, 'b:' || anonymous_id), (at at time zone 'utc')::date
+                    from events where name collate "C" = any(@counted)
                 ) events on day >= (before at time zone 'utc')::date - days
                     and day < (@hour at time zone 'utc')::date - days
                 where exists (select from audiences where retired_at is null and condition like '%events\_%')

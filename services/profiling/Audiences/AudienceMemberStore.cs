@@ -30,7 +30,17 @@ internal sealed class AudienceMemberStore(TimeProvider clock, Shop shop)
             moves.AddRange(found);
         }
 
-        return await AudienceEventWriter.AddAsync(connection, moves, now, cancellation);
+        var products = new MatchedProductReader(connection, active, time, shop.TimeZone);
+        return await AudienceEventWriter.AddAsync(
+            connection, await products.AddToAsync(moves, cancellation), now, cancellation);
+    }
+
+    /// <summary>Returns a reader of members' products, for the current audiences and time.</summary>
+    public async Task<MatchedProductReader> OpenProductsAsync(
+        NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        var (active, time) = await ReadActiveAsync(connection, cancellation);
+        return new MatchedProductReader(connection, active, time, shop.TimeZone);
     }
 
     private async Task<List<AudienceMove>> FindMovesAsync(

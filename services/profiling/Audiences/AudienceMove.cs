@@ -9,13 +9,16 @@ namespace Ecom.Profiling.Audiences;
 /// <param name="Cause">"behaviour", "time", "consent", "model", "edit" or "merge". Null for imports.</param>
 internal sealed record AudienceMove(Audience Audience, string CustomerId, bool Enters, string? Cause)
 {
-    /// <summary>
-    /// Returns the message to publish. Null for imported history, during the initial fill, and for the control group.
-    /// </summary>
-    public object? ToMessage(DateTimeOffset now) => (Cause, Audience.FilledAt, Enters) switch
+    /// <summary>The products that make the customer a member, if they were read.</summary>
+    public MatchedProduct[]? Products { get; init; }
+
+    /// <summary>False for imported history, during the initial fill, and for the control group.</summary>
+    public bool IsAnnounced => Cause is not null && Audience.FilledAt is not null && !Audience.IsControl(CustomerId);
+
+    /// <summary>Returns the message to publish, or null if there is none.</summary>
+    public object? ToMessage(DateTimeOffset now) => (Cause, IsAnnounced, Enters) switch
     {
-        (null, _, _) or (_, null, _) => null,
-        _ when Audience.IsControl(CustomerId) => null,
+        (null, _, _) or (_, false, _) => null,
         (_, _, true) => new CustomerEnteredAudience
         {
             AudienceId = Audience.AudienceId,
@@ -23,6 +26,7 @@ internal sealed record AudienceMove(Audience Audience, string CustomerId, bool E
             Purpose = Audience.Purpose,
             CustomerId = CustomerId,
             Cause = Cause,
+            MatchedProducts = Products,
             EnteredAt = now,
         },
         _ => new CustomerLeftAudience

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ecom.Contracts.Profiles;
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Profiles;
 
@@ -71,6 +72,12 @@ internal sealed record AudienceMember
     public DateTimeOffset? LastOrderAt { get; init; }
 
     public DateTimeOffset? LastSeenAt { get; init; }
+
+    /// <summary>
+    /// Up to 20 products that make the customer a member, such as the cart; absent if there are none.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<MatchedProduct>? MatchedProducts { get; init; }
 
     /// <summary>The product to offer. Present only if it was requested.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

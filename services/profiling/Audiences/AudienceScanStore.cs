@@ -9,7 +9,8 @@ using Npgsql;
 namespace Ecom.Profiling.Audiences;
 
 /// <summary>Evaluates a condition for all customers, using their most recently built profiles.</summary>
-internal sealed class AudienceScanStore(NpgsqlDataSource database, Outbox outbox, Shop shop, TimeProvider clock)
+internal sealed class AudienceScanStore(
+    NpgsqlDataSource database, AudienceMemberStore members, Outbox outbox, Shop shop, TimeProvider clock)
 {
     private const int SampleSize = 10;
     private const int BatchSize = 5_000;
@@ -155,7 +156,9 @@ internal sealed class AudienceScanStore(NpgsqlDataSource database, Outbox outbox
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await AudienceMemberStore.MoveAsync(connection, moves, now, cancellation);
-        var messages = await AudienceEventWriter.AddAsync(connection, moves, now, cancellation);
+        var products = await members.OpenProductsAsync(connection, cancellation);
+        var messages = await AudienceEventWriter.AddAsync(
+            connection, await products.AddToAsync(moves, cancellation), now, cancellation);
         await outbox.AddAsync(connection, messages, cancellation);
         await transaction.CommitAsync(cancellation);
     }

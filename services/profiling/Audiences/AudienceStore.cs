@@ -160,6 +160,7 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
     {
         const string Sql = """
             select exists (select from custom_events where name in (@name, @standard))
+                or (select max(at) from events where name collate "C" = @standard) is not null
                 or exists (select from order_events where name = @standard and day is not null)
             """;
 

@@ -93,7 +93,7 @@ internal sealed class ConditionQuery
         return all.Contains(null) ? null : format.Replace("{0}", string.Join(separator, all), StringComparison.Ordinal);
     }
 
-    private static string ToSqlOperator(ComparisonOperator operation) => operation switch
+    public static string ToSqlOperator(ComparisonOperator operation) => operation switch
     {
         ComparisonOperator.Equal => "=",
         ComparisonOperator.NotEqual => "<>",

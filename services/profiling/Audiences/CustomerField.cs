@@ -48,6 +48,9 @@ internal sealed record CustomerField
     /// <summary>The events that the field reads, if it is an event function or describes the cart.</summary>
     public EventSelection? Events { get; init; }
 
+    /// <summary>The events that the field counts by calendar day, as <c>events_7d</c> does.</summary>
+    public EventSelection? DailyEvents { get; init; }
+
     /// <summary>The possible values, if there are only a few.</summary>
     public IReadOnlyList<string> Values { get; init; } = [];
 

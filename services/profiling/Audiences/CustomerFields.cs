@@ -17,6 +17,8 @@ internal sealed class CustomerFields
     public const string Orders = "orders";
     public const string Interest = "interest";
 
+    private const string MarketingConsents = "consents where purpose = 'marketing' and granted";
+
     private static readonly string[] _genders = ["female", "male", "other"];
     private static readonly string[] _devices = ["mobile", "tablet", "desktop"];
     private static readonly string[] _levels = ["low", "middle", "high"];
@@ -40,6 +42,12 @@ internal sealed class CustomerFields
             "days_inactive", "the last visit or order, whichever is later",
             "greatest(p.last_order_at, p.last_seen_at)"),
         Days("days_since_registration", "the account was created", "p.registered_at"),
+        Days(
+            "days_since_consent", "they last consented to marketing",
+            $"(select at from {MarketingConsents} and customer_id = p.customer_id)") with
+        {
+            SetSql = $"select customer_id, at as value from {MarketingConsents}",
+        },
         new()
         {
             Name = "birth_year",
@@ -123,6 +131,7 @@ internal sealed class CustomerFields
         Form = FieldForm.Number,
         Sql = DailyCountQuery.ForProfile(days, name),
         SetSql = DailyCountQuery.ForAll(days, name),
+        DailyEvents = DailyCountQuery.Select(days, name),
         Argument = name,
         IsAlwaysKnown = true,
     };

@@ -44,20 +44,24 @@ internal sealed class ListExport(ListReader lists, NextProducts offers, MailingP
         }
 
         await lists.AuditExportAsync(list, cancellation);
-        var members = ReadAllAsync(id, content, cancellation);
+        var members = ReadAllAsync(list, content, cancellation);
         var unit = majorUnits ? (decimal)Math.Pow(10, shop.MinorDigits) : 1;
         return format == "csv"
             ? new MemberCsvResult(members, content, unit)
+            {
+                MatchedProducts = await lists.HasProductsAsync(list, cancellation) ? ProductSource.Slots : 0,
+                MinorDigits = shop.MinorDigits,
+            }
             : new NdjsonResult<AudienceMember>(members);
     }
 
     private async IAsyncEnumerable<AudienceMember> ReadAllAsync(
-        Guid id, ExportContent content, [EnumeratorCancellation] CancellationToken cancellation)
+        ContactList list, ExportContent content, [EnumeratorCancellation] CancellationToken cancellation)
     {
         var (after, count) = (string.Empty, content.Products > 0 ? MailingSize : AudienceEndpoints.MaxLimit);
-        while (await lists.ReadMembersAsync(id, after, count, cancellation) is [_, ..] page)
+        while (await lists.ReadMembersAsync(list.ListId, after, count, cancellation) is [_, ..] page)
         {
-            var members = await lists.DescribeAsync(page, content.Predictions, cancellation);
+            var members = await lists.DescribeAsync(list, page, content.Predictions, cancellation);
             var products = content.Products > 0
                 ? await mailings.ReadAsync([.. page.Select(one => one.CustomerId)], content.Products, cancellation)
                 : [];

@@ -7,12 +7,16 @@ using Npgsql;
 namespace Ecom.Profiling.Audiences;
 
 /// <summary>Reads who may be contacted in an audience or a campaign.</summary>
-internal sealed class ListReader(NpgsqlDataSource database)
+internal sealed class ListReader(NpgsqlDataSource database, AudienceMemberStore audiences)
 {
+    /// <summary>The audience of the list "list_id", which is the list itself unless it is a campaign.</summary>
+    public const string AudienceId =
+        "coalesce((select audience_id from campaigns where campaign_id = list_id), list_id) as audience_id";
+
     /// <summary>Returns an active list, or null.</summary>
     public Task<ContactList?> FindAsync(Guid listId, CancellationToken cancellation) =>
         database.QuerySingleOrDefaultAsync<ContactList>(
-            "select list_id, kind, name, is_ready from lists where list_id = @listId and is_active",
+            $"select list_id, {AudienceId}, kind, name, is_ready from lists where list_id = @listId and is_active",
             new { listId },
             cancellation);
 
@@ -41,8 +45,16 @@ internal sealed class ListReader(NpgsqlDataSource database)
         return await database.QueryAsync<(string, DateTimeOffset)>(Sql, new { listId, after, count }, cancellation);
     }
 
-    /// <summary>Adds their profiles to a page of members.</summary>
+    /// <summary>Returns whether products can make customers members of a list.</summary>
+    public async Task<bool> HasProductsAsync(ContactList list, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return (await audiences.OpenProductsAsync(connection, cancellation)).HasProducts(list.AudienceId);
+    }
+
+    /// <summary>Adds their profiles and matched products to a page of members.</summary>
     public async Task<IReadOnlyList<AudienceMember>> DescribeAsync(
+        ContactList list,
         IReadOnlyList<(string CustomerId, DateTimeOffset EnteredAt)> members,
         bool withPredictions,
         CancellationToken cancellation)
@@ -52,8 +64,11 @@ internal sealed class ListReader(NpgsqlDataSource database)
         var profiles = await ProfileTableStore.ReadAsync(connection, entered.Keys, cancellation);
         var scored = withPredictions ? await ScoredCustomerStore.FindAsync(connection, entered.Keys, cancellation) : [];
         var predictions = scored.ToDictionary(one => one.CustomerId);
+        var products = await audiences.OpenProductsAsync(connection, cancellation);
+        var matched = await products.ReadAsync(list.AudienceId, [.. entered.Keys], cancellation);
         return [.. profiles.Select(profile => AudienceMember.From(profile, entered[profile.CustomerId]) with
         {
+            MatchedProducts = matched.GetValueOrDefault(profile.CustomerId),
             Predictions = predictions.GetValueOrDefault(profile.CustomerId),
         })];
     }
@@ -71,6 +86,9 @@ internal sealed class ListReader(NpgsqlDataSource database)
 internal sealed record ContactList
 {
     public required Guid ListId { get; init; }
+
+    /// <summary>The audience whose condition chose the members.</summary>
+    public required Guid AudienceId { get; init; }
 
     /// <summary>Either audience or campaign.</summary>
     public required string Kind { get; init; }

@@ -1,4 +1,5 @@
 using System.Text;
+using Ecom.Contracts.Profiles;
 using Ecom.Hosting.Http;
 using Ecom.Profiling.Profiles;
 
@@ -47,6 +48,12 @@ internal sealed class MemberCsvResult(
         ("lifetimeMargin", member => member.Predictions?.LifetimeMargin / unit),
     ];
 
+    /// <summary>The number of matched products that get columns.</summary>
+    public int MatchedProducts { get; init; }
+
+    /// <summary>The decimal places of their prices.</summary>
+    public int MinorDigits { get; init; }
+
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         httpContext.Response.ContentType = "text/csv; charset=utf-8";
@@ -64,6 +71,18 @@ internal sealed class MemberCsvResult(
             columns.Add(($"product{number}ImageUrl", member => Find(member)?.ImageUrl));
 
             MailingProduct? Find(AudienceMember member) => member.Products?.ElementAtOrDefault(number - 1);
+        }
+
+        foreach (var number in Enumerable.Range(1, MatchedProducts))
+        {
+            columns.Add(($"matched{number}Id", member => Find(member)?.ProductId));
+            columns.Add(($"matched{number}Name", member => Find(member)?.Name));
+            columns.Add(($"matched{number}Price", member => MailingProduct.Format(Find(member)?.Price, MinorDigits)));
+            columns.Add(($"matched{number}Url", member => Find(member)?.Url));
+            columns.Add(($"matched{number}ImageUrl", member => Find(member)?.ImageUrl));
+            columns.Add(($"matched{number}Quantity", member => Find(member)?.Quantity));
+
+            MatchedProduct? Find(AudienceMember member) => member.MatchedProducts?.ElementAtOrDefault(number - 1);
         }
 
         // Without a byte order mark, spreadsheets read the file in the machine's legacy code page.

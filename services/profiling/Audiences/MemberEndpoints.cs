@@ -50,14 +50,14 @@ internal static class MemberEndpoints
             return problem;
         }
 
-        if (await lists.FindAsync(id, cancellation) is null)
+        if (await lists.FindAsync(id, cancellation) is not { } list)
         {
             return ListNotFound();
         }
 
         var members = await lists.ReadMembersAsync(id, paging.Cursor ?? "", limit, cancellation);
         return TypedResults.Ok(new Page<AudienceMember>(
-            await lists.DescribeAsync(members, withPredictions: false, cancellation),
+            await lists.DescribeAsync(list, members, withPredictions: false, cancellation),
             paging.LinkNext(members, limit, member => member.CustomerId)));
     }
 }

@@ -12,13 +12,6 @@ internal readonly record struct Owner(string Id, bool IsBrowser)
     /// <summary>The id with a prefix that distinguishes both kinds in one column.</summary>
     public string Key => (IsBrowser ? "b:" : "c:") + Id;
 
-    /// <summary>
-    /// Returns the time in the key of stored counts. A customer's counts are totals, while a browser's are stored by
-    /// time so that they can be separated later.
-    /// </summary>
-    public DateTimeOffset StoredTime(DateTimeOffset at) =>
-        IsBrowser ? DateTimeOffset.FromUnixTimeMilliseconds(at.ToUnixTimeMilliseconds()) : DateTimeOffset.UnixEpoch;
-
     /// <summary>Returns the customer if there is one, otherwise the browser, or null if there is neither.</summary>
     public static Owner? From(string? customer, string? anonymous) =>
         customer is not null ? new Owner(customer, IsBrowser: false)

@@ -14,7 +14,7 @@ namespace Ecom.Profiling.Behaviour;
 
 /// <summary>
 /// Records the activity of customers and anonymous browsers in the tables <c>customers</c>, <c>consents</c>,
-/// <c>browsers</c>, <c>customer_browsers</c>, <c>browser_visits</c>, <c>orders</c>, <c>cancelled_orders</c> and
+/// <c>browsers</c>, <c>customer_browsers</c>, <c>events</c>, <c>orders</c>, <c>cancelled_orders</c> and
 /// <c>refunds</c>. Messages from all queues are written in batches, and each affected customer is marked as changed.
 /// </summary>
 internal sealed class CustomerHistoryWriter
@@ -95,14 +95,7 @@ internal sealed class CustomerHistoryWriter
         CustomerChange[] retained = [.. changes.Where(change => !erased.Contains(change.Owner.Id))];
         var browsers = retained.Where(change => change.Owner.IsBrowser).ToArray();
         AddBrowsers(batch, browsers);
-        AddBrowserVisits(batch, [.. GetVisits(messages, erased).Where(visit => visit.CustomerId is null)]);
         EventStore.Add(batch, messages, erased);
-        InterestStore.Add(batch, GetVisits(messages, erased));
-        CustomEventStore.Add(batch, GetCustomEvents(messages, erased).Concat(
-            GetVisits(messages, erased).Select(item => (
-                Owner.From(item.CustomerId, item.AnonymousId)!.Value,
-                StandardEvents.GetName(item.Kind),
-                item.OccurredAt))));
         AddLinks(batch, [.. messages.OfType<CustomerIdentified>()], erased);
         AddCustomers(batch, [.. retained.Where(change => !change.Owner.IsBrowser)]);
         CustomerTraitStore.Add(
@@ -115,21 +108,6 @@ internal sealed class CustomerHistoryWriter
 
         await transaction.CommitAsync(cancellation);
     }
-
-    private static IEnumerable<Interaction> GetVisits(IEnumerable<object> all, ErasedSet erased) => all
-        .OfType<InteractionsRecorded>()
-        .SelectMany(visit => visit.Interactions)
-        .Where(item => !item.Source.IsBot
-            && FindOwner(item.CustomerId, item.AnonymousId, item.OccurredAt, erased) is not null);
-
-    private static IEnumerable<(Owner, string, DateTimeOffset)> GetCustomEvents(
-        IEnumerable<object> all, ErasedSet erased) => all
-        .OfType<CustomEventsRecorded>()
-        .SelectMany(message => message.Events)
-        .Where(item => !item.Source.IsBot)
-        .Select(item => (Owner: FindOwner(item.CustomerId, item.AnonymousId, item.OccurredAt, erased), Did: item))
-        .Where(one => one.Owner is not null)
-        .Select(one => (one.Owner!.Value, one.Did.Name, one.Did.OccurredAt));
 
     // Read under the lock that erasures wait for. A customer who is not erased by now is deleted after this commit.
     private async Task<ErasedSet> FindErasedAsync(
@@ -259,28 +237,6 @@ internal sealed class CustomerHistoryWriter
         if (changes.Length > 0)
         {
             batch.Add(Sql, Column(changes.Select(change => change.Owner.Id)));
-        }
-    }
-
-    private static void AddBrowserVisits(NpgsqlBatch batch, Interaction[] visits)
-    {
-        const string Sql = """
-            insert into browser_visits (anonymous_id, at, views, carts)
-            select anonymous_id, at, sum(is_view::int), sum(is_cart::int)
-            from unnest($1, $2, $3, $4) as visit (anonymous_id, at, is_view, is_cart)
-            group by anonymous_id, at
-            on conflict (anonymous_id, at) do update
-            set views = browser_visits.views + excluded.views, carts = browser_visits.carts + excluded.carts
-            """;
-
-        if (visits.Length > 0)
-        {
-            batch.Add(
-                Sql,
-                Column(visits.Select(visit => visit.AnonymousId)),
-                Column(visits.Select(visit => visit.OccurredAt.ToUniversalTime())),
-                Column(visits.Select(visit => visit.Kind == InteractionKind.ProductViewed)),
-                Column(visits.Select(visit => visit.Kind == InteractionKind.ProductAdded)));
         }
     }
 

@@ -1,4 +1,4 @@
-using Ecom.Contracts.Behaviour;
+using Ecom.Profiling.Events;
 using Ecom.Profiling.Profiles;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
@@ -6,38 +6,25 @@ using Npgsql;
 
 namespace Ecom.Profiling.Behaviour;
 
-/// <summary>
-/// Stores the inputs of customer interests: weighted product interactions in <c>touched_products</c>, and visit times
-/// in <c>active_hours</c>.
-/// </summary>
+/// <summary>Computes customers' interests from their orders, returns and interactions.</summary>
 /// <remarks>Weights are relative to an order, which has weight 1, and have a half-life of 60 days.</remarks>
 internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
-    private const double HalfLife = 60;
-
     // A refund slightly outweighs its order, because the customer does not want more of the product.
     private const double RefundWeight = -1.2;
 
-    // Shares below 0.01 are omitted. "offset 0" forces lookups by owner: for a batch of customers, the planner would
-    // otherwise scan a table of a million rows.
-    private const string InterestsSql = """
-        with owners as (
-            select customer_id, 'c:' || customer_id as owner, null::customer_browsers as link
-            from unnest(@Ids) as customer_id
-            union all
-            select customer_id, 'b:' || anonymous_id, b from customer_browsers b where customer_id = any(@Ids)
-        ), said as (
-            select customer_id, product_id, weight * @decay as weight
-            from owners cross join lateral (
-                select product_id, weight from touched_products
-                where owner = owners.owner and owns(link, at) offset 0) as touched
+    // Shares below 0.01 are omitted.
+    private const string InterestsSql = $$"""
+        with owners as ({{ActivityQuery.Owners}}), said as (
+            select customer_id, product_id, weight * {{ActivityQuery.Decay}} as weight
+            from owners cross join lateral ({{ActivityQuery.Products}}) as touched
             union all
             select customer_id, unnest(products),
-                   power(0.5, date_part('epoch', @now - placed_at) / 86400 / @halfLife)
+                   power(0.5, date_part('epoch', @now - placed_at) / 86400 / {{ActivityQuery.HalfLife}})
             from customer_orders where customer_id = any(@Ids)
             union all
             select r.customer_id, unnest(r.products),
-                   @returned * power(0.5, date_part('epoch', @now - o.placed_at) / 86400 / @halfLife)
+                   @returned * power(0.5, date_part('epoch', @now - o.placed_at) / 86400 / {{ActivityQuery.HalfLife}})
             from customer_refunds r join orders o using (order_id) where r.customer_id = any(@Ids)
         ), liked as (
             select customer_id, product_id, sum(weight) as weight from said group by customer_id, product_id
@@ -69,8 +56,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
             select customer_id, mode() within group (order by extract(hour from hour at time zone @zone)) as hour,
                    mode() within group (order by device) as device
             from owners cross join lateral (
-                select hour, max(device) as device from active_hours
-                where owner = owners.owner and owns(link, at) group by hour) as active
+                select hour, max(device) as device from ({{ActivityQuery.Hours}}) hours group by hour) as active
             group by customer_id
         )
         select customer_id, jsonb_build_object(
@@ -82,69 +68,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
         where coalesce(liking.customer_id, bought.customer_id, habits.customer_id) is not null
         """;
 
-    // Interactions add to the product's existing weight.
-    private const string AddWeightsSql = """
-        insert into touched_products (owner, product_id, at, weight)
-        select * from unnest($1, $2, $3, $4) order by 1, 2, 3
-        on conflict (owner, product_id, at) do update set weight = touched_products.weight + excluded.weight
-        """;
-
-    // Activity adds to the hour's existing counts.
-    private const string AddHoursSql = """
-        insert into active_hours (owner, hour, at, views, carts, searches, device)
-        select * from unnest($1, $2, $3, $4, $5, $6, $7) order by 1, 2, 3
-        on conflict (owner, hour, at) do update
-        set views = active_hours.views + excluded.views, carts = active_hours.carts + excluded.carts,
-            searches = active_hours.searches + excluded.searches,
-            device = coalesce(excluded.device, active_hours.device)
-        """;
-
-    private const int DaysActive = 100;
     private const double MinWeight = 0.005;
-
-    private static readonly DateTimeOffset _decayOrigin = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
-
-    /// <summary>Adds interactions to a batch. They must exclude erased customers and browsers.</summary>
-    public static void Add(NpgsqlBatch batch, IEnumerable<Interaction> visits)
-    {
-        (Owner Owner, Interaction Did)[] all =
-        [
-            .. visits.Select(item => (Owner.From(item.CustomerId, item.AnonymousId)!.Value, item)),
-        ];
-        var weights = all
-            .Where(one => one.Did.ProductId is not null && GetWeight(one.Did) != 0)
-            .GroupBy(one => (one.Owner, one.Did.ProductId, At: one.Owner.StoredTime(one.Did.OccurredAt)))
-            .Select(same => (same.Key, Weight: same.Sum(one => GetWeight(one.Did) * DecayScale(one.Did.OccurredAt))))
-            .ToArray();
-        if (weights.Length > 0)
-        {
-            batch.Add(
-                AddWeightsSql,
-                Column(weights.Select(one => one.Key.Owner.Key)),
-                Column(weights.Select(one => one.Key.ProductId)),
-                Column(weights.Select(one => one.Key.At)),
-                Column(weights.Select(one => one.Weight)));
-        }
-
-        var active = all
-            .Where(one => one.Did.Kind != InteractionKind.RecommendationShown)
-            .GroupBy(one => (one.Owner, Hour: ToHour(one.Did.OccurredAt), At: one.Owner.StoredTime(one.Did.OccurredAt)))
-            .ToArray();
-        if (active.Length > 0)
-        {
-            NpgsqlParameter<int[]> Count(InteractionKind kind) =>
-                Column(active.Select(hour => hour.Count(one => one.Did.Kind == kind)));
-            batch.Add(
-                AddHoursSql,
-                Column(active.Select(hour => hour.Key.Owner.Key)),
-                Column(active.Select(hour => hour.Key.Hour)),
-                Column(active.Select(hour => hour.Key.At)),
-                Count(InteractionKind.ProductViewed),
-                Count(InteractionKind.ProductAdded),
-                Count(InteractionKind.Searched),
-                Column(active.Select(hour => hour.Select(one => one.Did.Source.DeviceKind).Max())));
-        }
-    }
 
     /// <summary>Returns the interests of the given customers, as the JSON of <see cref="CustomerInterests"/>.</summary>
     public async Task<IReadOnlyDictionary<string, string>> ReadAsync(
@@ -157,8 +81,7 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
             {
                 Ids = customerIds.ToArray(),
                 now = now.UtcDateTime,
-                decay = 1 / DecayScale(now),
-                halfLife = HalfLife,
+                since = now.AddDays(-ActivityQuery.ActiveDays),
                 returned = RefundWeight,
                 zone = shop.TimeZone.Id,
             },
@@ -184,35 +107,16 @@ internal sealed class InterestStore(NpgsqlDataSource database, Shop shop, TimePr
     /// <summary>Deletes weights that have decayed and hours that are no longer needed.</summary>
     public async Task PruneAsync(CancellationToken cancellation)
     {
-        const string Sql = """
-            delete from touched_products where abs(weight) * @decay < @MinWeight;
+        const string Sql = $"""
+            delete from touched_products where abs(weight) * {ActivityQuery.Decay} < @MinWeight;
             delete from active_hours where hour < @before;
             """;
 
         var now = clock.GetUtcNow();
         await database.ExecuteAsync(
             Sql,
-            new { decay = 1 / DecayScale(now), MinWeight, before = now.AddDays(-DaysActive).UtcDateTime },
+            new { now, MinWeight, before = now.AddDays(-ActivityQuery.ActiveDays) },
             cancellation,
             timeoutSeconds: 0);
     }
-
-    // A rating of one or two stars cancels or outweighs an order.
-    private static double GetWeight(Interaction item) => item.Kind switch
-    {
-        InteractionKind.ProductViewed or InteractionKind.ProductClicked => 0.05,
-        InteractionKind.RecommendationClicked => 0.05,
-        InteractionKind.ProductWished or InteractionKind.ProductAdded => 0.2,
-        InteractionKind.ProductRemoved => -0.1,
-        InteractionKind.ProductReviewed when item.Rating is { } rating => rating >= 3 ? (rating - 3) / 2 : rating - 3,
-        _ => 0,
-    };
-
-    private static double DecayScale(DateTimeOffset at) => Math.Pow(2, (at - _decayOrigin).TotalDays / HalfLife);
-
-    private static DateTimeOffset ToHour(DateTimeOffset at) =>
-        new(at.UtcTicks - (at.UtcTicks % TimeSpan.TicksPerHour), TimeSpan.Zero);
-
-    private static NpgsqlParameter<TValue[]> Column<TValue>(IEnumerable<TValue> values) =>
-        new() { TypedValue = [.. values] };
 }

@@ -14,15 +14,16 @@ internal sealed class ProductStore(NpgsqlDataSource database)
         with saved as (
             insert into products (
                 product_id, version, name, categories, brand, price, is_charge, group_id, category_paths, attributes,
-                cost)
+                cost, url, image_url, is_active)
             values (
                 @ProductId, @Version, @Name, @categories, @Brand, @price, @isCharge, @Group, nullif(@paths, '{}'),
-                @attributes::jsonb, @cost)
+                @attributes::jsonb, @cost, @Url, @ImageUrl, @Active)
             on conflict (product_id) do update
             set version = excluded.version, name = excluded.name, categories = excluded.categories,
                 brand = excluded.brand, price = excluded.price, is_charge = excluded.is_charge,
                 group_id = excluded.group_id, category_paths = excluded.category_paths,
-                attributes = excluded.attributes, cost = excluded.cost
+                attributes = excluded.attributes, cost = excluded.cost, url = excluded.url,
+                image_url = excluded.image_url, is_active = excluded.is_active
             where products.version <= excluded.version
             returning product_id, price, brand, group_id, category_paths, attributes
         )
@@ -49,6 +50,9 @@ internal sealed class ProductStore(NpgsqlDataSource database)
             price = product.Price?.BaseAmount,
             isCharge = product.Type != ProductTypes.Goods,
             product.Group,
+            product.Url,
+            product.ImageUrl,
+            product.Active,
             paths = product.Categories?.ToArray() ?? (product.Category is { } path ? [path] : []),
             attributes = GetAttributes(product),
             cost = product.Cost?.BaseAmount,

@@ -1,3 +1,4 @@
+using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.Features;
 
@@ -14,6 +15,11 @@ internal static class DailyCountQuery
          where {Matches(days, name)}
            and did.owner = any(array(select 'b:' || anonymous_id {Browsers}) || ('c:' || p.customer_id))
            and (did.owner like 'c:%' or browser_owner(substr(did.owner, 3), did.at) = p.customer_id))
+        + (select count(*) from events did where did.customer_id = p.customer_id and {MatchesStored(days, name)})
+        + (select coalesce(sum((
+               select count(*) from events did
+               where did.anonymous_id = b.anonymous_id and {MatchesStored(days, name)} and owns(b, did.at))), 0)
+           from customer_browsers b where b.customer_id = p.customer_id)
         """ + (MatchesOrders(days, name) is not { } orders ? "" : $"""
          + (select count(*) from order_events did
          where {orders} and (did.customer_id = p.customer_id
@@ -24,6 +30,7 @@ internal static class DailyCountQuery
     public static string ForAll(int days, string name)
     {
         var orders = MatchesOrders(days, name) ?? "false";
+        var stored = MatchesStored(days, name, collation: "C");
         return $"""
             select customer_id, sum(times) as value from (
                 select substr(owner, 3) as customer_id, times from custom_events did
@@ -33,12 +40,31 @@ internal static class DailyCountQuery
                 from custom_events did join customer_browsers b on anonymous_id = substr(owner, 3) and owns(b, at)
                 where {Matches(days, name)} and owner like 'b:%'
                 union all
+                select customer_id, 1 from events did where {stored} and customer_id is not null
+                union all
+                select b.customer_id, 1 from events did join customer_browsers b using (anonymous_id)
+                where {stored} and did.anonymous_id is not null and owns(b, at)
+                union all
                 select customer_id, 1 from order_events did where {orders} and customer_id is not null
                 union all
                 select b.customer_id, 1 from order_events did join customer_browsers b using (anonymous_id)
                 where {orders} and did.anonymous_id is not null and owns(b, at)
             ) own group by customer_id
             """;
+    }
+
+    /// <summary>Returns the events that are counted, as far as they are still stored.</summary>
+    public static EventSelection Select(int days, string name)
+    {
+        var (stored, kind) = StandardEvents.Find(name) ?? (name, nameof(CustomEvent));
+        return new EventSelection(stored, kind, EventWindow.All with { From = GetStart(days) });
+    }
+
+    // Only the collation "C" can search the events of all customers by name.
+    private static string MatchesStored(int days, string name, string collation = "default")
+    {
+        var stored = StandardEvents.Find(name) is { } standard ? $"'{standard.Name}'" : "{0}";
+        return $"did.name collate \"{collation}\" = {stored} and did.at >= {GetStart(days)} and not did.is_in_totals";
     }
 
     private static string Matches(int days, string name) => StandardEvents.Find(name) is { } standard
@@ -49,11 +75,13 @@ internal static class DailyCountQuery
     private static string? MatchesOrders(int days, string name) => StandardEvents.Find(name) switch
     {
         { Kind: nameof(OrderPlaced) } order => $"did.name = '{order.Name}' and did.day is not null "
-            + $"and did.at >= {GetFirstDay(days)}::timestamp at time zone 'utc'",
+            + $"and did.at >= {GetStart(days)}",
         { Kind: nameof(OrderCancelled) or nameof(OrderRefunded) } other =>
             $"did.name = '{other.Name}' and did.day >= {GetFirstDay(days)}",
         _ => null,
     };
+
+    private static string GetStart(int days) => $"({GetFirstDay(days)}::timestamp at time zone 'utc')";
 
     private static string GetFirstDay(int days) => $"((@clock at time zone 'utc')::date - {days})";
 }

@@ -32,6 +32,12 @@ internal sealed record EventField(string Sql, EventFieldForm Form, RuleType? Typ
 {
     public const string Group = "coalesce(c.group_id, e.product_id)";
 
+    // Naming the catalogue's row makes the planner apply the cheaper filters on it first.
+    private const string Kept = """
+        case when exists (select from refunds r where r.order_id = e.id)
+            then kept_quantity(e.id, coalesce(c.product_id, e.product_id)) else coalesce(e.quantity, 1) end
+        """;
+
     /// <summary>Returns the name of the field or function that a node refers to, or null.</summary>
     public static string? GetName(Expression part) => (part as FeatureReference)?.Name ?? (part as Call)?.Function;
 
@@ -54,6 +60,7 @@ internal sealed record EventField(string Sql, EventFieldForm Form, RuleType? Typ
             fields[name] = name switch
             {
                 "price" or "quantity" or "total" => new($"e.{name}", EventFieldForm.Number, RuleType.Number),
+                "kept" => new(Kept, EventFieldForm.Number, RuleType.Number),
                 "rating" or "results" => new($"(e.properties ->> '{name}')", EventFieldForm.Text, RuleType.Number),
                 "coupon" => new("(e.properties -> 'coupon')", EventFieldForm.List),
                 _ => new($"(e.properties ->> '{name}')", EventFieldForm.Text),
@@ -70,7 +77,8 @@ internal sealed record EventField(string Sql, EventFieldForm Form, RuleType? Typ
 
     private static string[] GetOwnNames(string kind) => kind switch
     {
-        nameof(OrderPlaced) or nameof(OrderCancelled) => ["price", "quantity", "total", "coupon", "channel", "country"],
+        nameof(OrderPlaced) => ["price", "quantity", "kept", "total", "coupon", "channel", "country"],
+        nameof(OrderCancelled) => ["price", "quantity", "total", "coupon", "channel", "country"],
         nameof(OrderRefunded) => ["price", "quantity", "total"],
         nameof(Cart) or nameof(InteractionKind.ProductAdded) or nameof(InteractionKind.ProductRemoved) =>
             ["price", "quantity"],

@@ -59,7 +59,8 @@ internal sealed class EventFilterQuery(EventSelection events, Func<string, strin
     private string IsFollowed(Call call)
     {
         var (index, (_, follower)) = events.Followers.Index().First(one => one.Item.Call == call);
-        return $"f{index}.at {(follower.Name == events.Name ? ">" : ">=")} e.at";
+        var earliest = events.GetEarliest(call, follower, "e.at");
+        return $"f{index}.at {(follower.Name == events.Name ? ">" : ">=")} {earliest}";
     }
 
     private string IsAmong(Expression subject, IReadOnlyList<Expression> items, bool isNegated)

@@ -46,7 +46,8 @@ internal static class EventFunctions
             Call[] calls =
             [
                 .. HostCalls.Flatten(expression).OfType<Call>()
-                    .Where(call => call.Function is Count or MinutesSince or CountCart or EventSelection.FollowedBy)
+                    .Where(call => call.Function is Count or MinutesSince or CountCart
+                        or EventSelection.FollowedBy or EventSelection.HasEvent)
                     .DistinctBy(ExpressionText.Write),
             ];
             if (calls.Length > MaxCalls)

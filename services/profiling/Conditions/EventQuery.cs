@@ -42,11 +42,12 @@ internal sealed class EventQuery(string prefix = "@text")
         var followers = events.Followers.Select((follower, at) =>
         {
             var later = follower.Events;
+            var earliest = events.GetEarliest(follower.Call, later, events.Window.From);
             var key = later.Same switch { null => "true", "group" => EventField.Group, _ => "e.product_id" };
             return $"""
                 left join (
                     select e.customer_id, {key} as same, max(e.at) as at
-                    from ({Select(later, $"{later.Window.Sql} and e.at >= {events.Window.From}", forAll)}) e
+                    from ({Select(later, $"{later.Window.Sql} and e.at >= {earliest}", forAll)}) e
                     {JoinCatalogue(later)} group by 1, 2
                 ) f{at} on f{at}.customer_id = e.customer_id and f{at}.same = {key}
                 """;
@@ -64,7 +65,7 @@ internal sealed class EventQuery(string prefix = "@text")
     public string Select(EventSelection events, string period, bool forAll)
     {
         var table = Table(events, forAll);
-        var where = $"{period}{RequireProducts(events)}";
+        var where = $"{period}{RequireProducts(events, "product")}{(forAll ? RequireProducts(events, "group") : "")}";
         var filter = $"{JoinCatalogue(events)} where {Filter(events, withFollowers: false)}";
 
         // "offset 0" keeps the planner from finding one customer's orders by their time.
@@ -121,7 +122,7 @@ internal sealed class EventQuery(string prefix = "@text")
     {
         var product = events.UsesLines
             ? "unnest(case when cardinality(products) > 0 then products else array[null] end)" : "null::text";
-        var amounts = events.Kind == nameof(Cart) || events.Uses("price", "quantity")
+        var amounts = events.Kind == nameof(Cart) || events.Uses("price", "quantity", "kept")
             ? "unnest(quantities) as quantity, round(unnest(amounts)::float8 / nullif(unnest(quantities), 0)) as price"
             : "0 as quantity, 0 as price";
         var line = events.HasLines ? $"{product} as product_id, {amounts}" : "product_id, quantity, price";
@@ -129,27 +130,29 @@ internal sealed class EventQuery(string prefix = "@text")
     }
 
     // Skipping the orders without a wanted product is much cheaper than expanding their lines.
-    private string RequireProducts(EventSelection events) => string.Concat(
+    private string RequireProducts(EventSelection events, string field) => string.Concat(
         from part in Split(events.Filter)
         where events.HasLines
         let ids = part switch
         {
-            Comparison { Operator: ComparisonOperator.Equal, Left: FeatureReference { Name: "product" } } one =>
+            Comparison { Operator: ComparisonOperator.Equal } one when EventField.GetName(one.Left) == field =>
                 new[] { one.Right },
-            Membership { IsNegated: false, Value: FeatureReference { Name: "product" } } many => many.Items,
+            Membership { IsNegated: false } many when EventField.GetName(many.Value) == field => many.Items,
             _ => null,
         }
         where ids is not null
-        let texts = ids.OfType<TextLiteral>().Select(id => AddText(id.Value))
-        select $" and e.products && array[{string.Join(", ", texts)}]");
+        let texts = string.Join(", ", ids.OfType<TextLiteral>().Select(id => AddText(id.Value)))
+        let variants = field == "group" ? $" || array(select product_id from products where group_id in ({texts}))" : ""
+        select $" and e.products && (array[{texts}]{variants})");
 
     private string Filter(EventSelection events, bool withFollowers) => string.Join(" and ", Split(events.Filter)
-        .Where(part => withFollowers
-            == HostCalls.Flatten(part).Any(node => node is Call { Function: EventSelection.FollowedBy }))
+        .Where(part => withFollowers == HostCalls.Flatten(part)
+            .Any(node => node is Call { Function: EventSelection.FollowedBy or EventSelection.HasEvent }))
         .Select(new EventFilterQuery(events, AddText).Translate)
         .DefaultIfEmpty("true"));
 
-    private static IEnumerable<Expression> Split(Expression? filter) => filter switch
+    /// <summary>Returns the parts of an expression that must all hold.</summary>
+    public static IEnumerable<Expression> Split(Expression? filter) => filter switch
     {
         null => [],
         Junction { Operator: LogicalOperator.And } all => all.Operands.SelectMany(Split),

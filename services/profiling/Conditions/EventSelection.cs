@@ -16,21 +16,27 @@ internal sealed record EventSelection(string Name, string Kind, EventWindow Wind
 {
     public const string FollowedBy = "followed_by";
 
+    /// <summary>Like <c>followed_by</c>, but the other event may also come first.</summary>
+    public const string HasEvent = "has_event";
+
     private const int MaxFollowers = 2;
 
     public static EventSelection OpenCart { get; } =
         new("the cart", nameof(Cart), EventWindow.Last(Cart.Lifetime.TotalMinutes));
 
-    /// <summary>Whether these are the arguments of <c>followed_by</c>.</summary>
+    /// <summary>Whether these are the arguments of <c>followed_by</c> or <c>has_event</c>.</summary>
     public bool IsFollower { get; private init; }
 
     /// <summary>"product" or "group" if a follower must concern the same one as the event before it.</summary>
     public string? Same { get; private init; }
 
-    /// <summary>The calls of <c>followed_by</c> in the filter.</summary>
+    /// <summary>The calls of <c>followed_by</c> or <c>has_event</c> in the filter.</summary>
     public IReadOnlyList<(Call Call, EventSelection Events)> Followers { get; private init; } = [];
 
-    /// <summary>The nodes of the filter, without those inside <c>followed_by</c>.</summary>
+    /// <summary>Whether the products of each event are read even if the filter does not need them.</summary>
+    public bool ReadsProducts { get; init; }
+
+    /// <summary>The nodes of the filter, without the arguments of those calls.</summary>
     public IEnumerable<Expression> Parts => Filter is null ? [] : HostCalls.Flatten(Filter);
 
     public bool IsOrder => Kind is nameof(OrderPlaced) or nameof(OrderCancelled) or nameof(OrderRefunded);
@@ -41,10 +47,10 @@ internal sealed record EventSelection(string Name, string Kind, EventWindow Wind
 
     /// <summary>Whether a change to the catalogue can change which events match.</summary>
     public bool UsesCatalogue =>
-        Uses("group", "category", "brand", "attribute") || Followers.Any(one => one.Events.Same == "group");
+        Uses("group", "category", "brand", "attribute", "kept") || Followers.Any(one => one.Events.Same == "group");
 
     /// <summary>Whether each product of an event must be looked at.</summary>
-    public bool UsesLines => HasLines && (Kind == nameof(Cart) || UsesCatalogue
+    public bool UsesLines => HasLines && (Kind == nameof(Cart) || ReadsProducts || UsesCatalogue
         || Uses("product", "price", "quantity") || Followers.Any(one => one.Events.Same is not null));
 
     /// <summary>Returns whether one of the fields is used.</summary>
@@ -53,9 +59,17 @@ internal sealed record EventSelection(string Name, string Kind, EventWindow Wind
     /// <summary>Returns the same events with all of their lines.</summary>
     public EventSelection WithAnyProduct() => this with { Filter = null, Followers = [], Same = "product" };
 
+    /// <summary>Returns the SQL for the earliest time of a follower that counts for an event at a time.</summary>
+    public string GetEarliest(Call call, EventSelection follower, string time) => (Kind, follower.Kind) switch
+    {
+        _ when call.Function == HasEvent => EventWindow.All.From,
+        (nameof(InteractionKind.CheckoutStarted), nameof(OrderPlaced)) => $"({time})::timestamptz - {Cart.ClockSkew}",
+        _ => time,
+    };
+
     public static EventSelection Parse(Call call)
     {
-        var isFollower = call.Function == FollowedBy;
+        var isFollower = call.Function is FollowedBy or HasEvent;
         var rest = new Queue<Expression>(call.Arguments);
         TextLiteral? Take(Func<string, bool> fits) =>
             rest.TryPeek(out var next) && next is TextLiteral text && fits(text.Value)
@@ -75,11 +89,12 @@ internal sealed record EventSelection(string Name, string Kind, EventWindow Wind
         var (stored, kind) = StandardEvents.Find(name) ?? (name, nameof(CustomEvent));
         var events = new EventSelection(
             stored, kind, window is null ? EventWindow.All : EventWindow.Parse(window), rest.SingleOrDefault());
-        Call[] followers = [.. events.Parts.OfType<Call>().Where(part => part.Function == FollowedBy)];
+        Call[] followers = [.. events.Parts.OfType<Call>().Where(part => part.Function is FollowedBy or HasEvent)];
         if (followers.Length > (isFollower ? 0 : MaxFollowers))
         {
             throw new InvalidConditionException(
-                followers[^1], $"A filter can use '{FollowedBy}' {MaxFollowers} times, and not one inside another.");
+                followers[^1],
+                $"A filter can use '{FollowedBy}' or '{HasEvent}' {MaxFollowers} times, and not one inside another.");
         }
 
         return events with

@@ -10,6 +10,9 @@ internal sealed class Cart
     /// <summary>The names of the cart events as a SQL array, in the order that applies at equal times.</summary>
     public const string EventNames = $"array['{Added}', '{Removed}', '{Viewed}', 'Checkout Started']";
 
+    /// <summary>How long after an order the steps that led to it may be dated, because clocks differ.</summary>
+    public const string ClockSkew = "interval '2 minutes'";
+
     private const int MaxQuantity = 1_000_000;
 
     /// <summary>How long a cart stays open after its last event.</summary>

@@ -26,7 +26,7 @@ internal sealed class LogFillJob(
             && await store.ReadDueAsync(clock.GetUtcNow(), cancellation) is { } fill)
         {
             var log = services.GetRequiredService<MessageLog>();
-            var page = await (fill.Stage == LogFill.Products
+            var page = await (fill.Stage is LogFill.Products or LogFill.OnlyProducts
                 ? log.ReadProductsAsync(fill.Cursor, cancellation)
                 : log.ReadAsync(fill.Cursor, cancellation));
             foreach (var message in page.Messages.Where(

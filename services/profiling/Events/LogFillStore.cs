@@ -12,7 +12,8 @@ namespace Ecom.Profiling.Events;
 /// </summary>
 internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWriter history, TimeProvider clock)
 {
-    public const string IsReading = $"select exists (select from log_fill where stage <> '{LogFill.Rest}')";
+    public const string IsReading =
+        $"select exists (select from log_fill where stage in ('{LogFill.Products}', '{LogFill.Events}'))";
 
     // The marks are those of an import, so nothing is announced.
     private const string Mark = $"""
@@ -56,8 +57,8 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
     /// <summary>Stores the messages of a page and the progress after it, which is null at the end.</summary>
     public async Task SaveAsync(object[] messages, LogFill? next, CancellationToken cancellation)
     {
-        var insert = $"""
-            with added as ({EventStore.Insert} returning customer_id, anonymous_id, name, at), touched as (
+        var mark = $"""
+            touched as (
                 select customer_id, anonymous_id from added where {EventStore.IsUsed}
                     or name = any({Cart.EventNames}) and at >= '{clock.GetUtcNow() - Cart.Lifetime:O}')
             {Mark}
@@ -68,7 +69,7 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
         var (resolved, _, erased) = await history.ResolveAsync(connection, messages, cancellation);
         await CompleteAsync(connection, messages, cancellation);
         await using var batch = new NpgsqlBatch(connection);
-        EventStore.Add(batch, resolved, erased, insert);
+        EventStore.AddCounted(batch, resolved, erased, mark);
         if (batch.BatchCommands.Count > 0)
         {
             await batch.ExecuteNonQueryAsync(cancellation);
@@ -129,6 +130,9 @@ internal sealed record LogFill(string Stage, string? Cursor, DateTime? ResumeAt)
 {
     public const string Products = "products";
     public const string Events = "events";
+
+    /// <summary>The products, with nothing to read after them.</summary>
+    public const string OnlyProducts = "only-products";
 
     /// <summary>What was logged after the first pass.</summary>
     public const string Rest = "rest";

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Ecom.Algorithms.Customers;
+using Ecom.Profiling.Events;
 using Npgsql;
 
 namespace Ecom.Profiling.Predictions;
@@ -78,28 +79,25 @@ internal static class CustomerActivityReader
         DateTimeOffset since,
         CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Sql = $"""
             select customer_id, (date_part('epoch', hour) * 1000)::bigint, views, carts, searches,
                    (date_part('epoch', greatest(hour, linked_at)) * 1000)::bigint
             from (
-                select customer_id, 'c:' || customer_id as owner, null::customer_browsers as link,
-                       null::timestamptz as linked_at
-                from unnest($1) as customer_id
-                union all
-                select customer_id, 'b:' || anonymous_id, b, (
+                select *, (
                     select min(at) from sign_ins s
-                    where s.anonymous_id = b.anonymous_id and s.customer_id = b.customer_id collate "C")
-                from customer_browsers b where customer_id = any($1)
+                    where s.anonymous_id = (link).anonymous_id and s.customer_id = o.customer_id collate "C"
+                ) as linked_at
+                from ({ActivityQuery.Owners}) o offset 0
             ) owners
             cross join lateral (
                 select hour, sum(views)::int as views, sum(carts)::int as carts, sum(searches)::int as searches
-                from active_hours where owner = owners.owner and hour > $2 and owns(link, at) group by hour) as active
+                from ({ActivityQuery.Hours}) hours group by hour) as active
             """;
 
         var visits = new Dictionary<string, List<CustomerVisit>>();
         await using var command = new NpgsqlCommand(Sql, connection);
-        command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = [.. customerIds] });
-        command.Parameters.Add(new NpgsqlParameter<DateTime> { TypedValue = since.UtcDateTime });
+        command.Parameters.Add(new NpgsqlParameter<string[]>("Ids", [.. customerIds]));
+        command.Parameters.Add(new NpgsqlParameter<DateTime>("since", since.UtcDateTime));
         await using var row = await command.ExecuteReaderAsync(cancellation);
         while (await row.ReadAsync(cancellation))
         {

@@ -1,4 +1,4 @@
-using Ecom.Profiling.Behaviour;
+using Ecom.Profiling.Events;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -31,21 +31,14 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
 
     public Task<IReadOnlyList<ExportedProduct>> ReadProductsAsync(string customerId, CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Sql = $"""
             select product_id, name
-            from (
-                select product_id, weight from touched_products where owner = @Key
-                union all
-                select product_id, weight
-                from customer_browsers b join touched_products on owner = 'b:' || anonymous_id and owns(b, at)
-                where customer_id = @customerId
-            ) own
+            from ({ActivityQuery.Owners}) owners cross join lateral ({ActivityQuery.Products}) own
             left join products using (product_id)
             group by product_id, name order by sum(weight) desc, product_id
             """;
 
-        return ReadAsync<ExportedProduct>(
-            Sql, new { customerId, new Owner(customerId, IsBrowser: false).Key }, cancellation);
+        return ReadAsync<ExportedProduct>(Sql, new { Ids = new[] { customerId } }, cancellation);
     }
 
     public Task<IReadOnlyList<ExportedReplenishment>> ReadReplenishmentsAsync(

@@ -21,6 +21,7 @@ internal sealed class ErasureStore(
     CampaignMemberStore campaigns)
 {
     /// <summary>Deletes the activity of <c>browsers</c> and <c>owners</c>.</summary>
+    /// <remarks>Events must be deleted before the totals, to which an expiring event may just be moving.</remarks>
     public const string Activity = """
         delete from payment_outcomes where customer_id is null and order_id = any(array(
             select order_id from orders where anonymous_id = any(@browsers)));
@@ -61,13 +62,13 @@ internal sealed class ErasureStore(
             {PaymentOutcomeStore.Erase};
             update orders set customer_id = null, properties = null where customer_id = @customerId;
             delete from refunds where customer_id = @customerId;
+            delete from events where customer_id = @customerId;
             {Activity}
             insert into changed_customers (customer_id, live, visit)
             select customer_id, false, false from customer_browsers
             where anonymous_id = any(@browsers || @shared) and customer_id <> @customerId;
             delete from customer_browsers where customer_id = @customerId or anonymous_id = any(@browsers);
             delete from sign_ins where customer_id = @customerId or anonymous_id = any(@browsers);
-            delete from events where customer_id = @customerId;
             delete from consents where customer_id = @customerId;
             delete from customers where customer_id = @customerId;
             """;

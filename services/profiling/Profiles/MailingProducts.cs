@@ -35,14 +35,15 @@ internal sealed class MailingProducts(IHttpClientFactory clients)
 
     private sealed record Price(long Amount, string Currency)
     {
-        public string Format()
-        {
-            var digits = Currencies.MinorDigits(Currency) ?? 2;
-            return (Amount / (decimal)Math.Pow(10, digits)).ToString($"F{digits}", CultureInfo.InvariantCulture);
-        }
+        public string? Format() => MailingProduct.Format(Amount, Currencies.MinorDigits(Currency) ?? 2);
     }
 }
 
 /// <summary>A product as a mail shows it. Its price is in major units, and its URL has the recommendation id.</summary>
 internal sealed record MailingProduct(
-    string ProductId, string? Name, string? Price, string? Url, string? ImageUrl, string RecommendationId);
+    string ProductId, string? Name, string? Price, string? Url, string? ImageUrl, string RecommendationId)
+{
+    /// <summary>Writes a price that is given in minor units, such as "12.50" for 1250.</summary>
+    public static string? Format(long? price, int digits) =>
+        (price / (decimal)Math.Pow(10, digits))?.ToString($"F{digits}", CultureInfo.InvariantCulture);
+}

@@ -23,6 +23,9 @@ internal sealed record ProfileCause
     /// <summary>Whether there was a visit.</summary>
     public bool IsVisit { get; init; }
 
+    /// <summary>Whether nothing but visits happened.</summary>
+    public bool IsOnlyVisit { get; init; }
+
     /// <summary>Whether the customer granted or renewed a consent.</summary>
     public bool IsConsent { get; init; }
 

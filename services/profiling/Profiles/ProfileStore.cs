@@ -104,7 +104,8 @@ internal sealed class ProfileStore(
             .ToArray();
         await cache([.. changes.Select(change => change.After)]);
         await SaveSegmentsAsync(connection, changes, cancellation);
-        await replenishments.UpdateAsync(connection, [.. before.Select(profile => profile.CustomerId)], cancellation);
+        var mayHaveBought = changes.Where(one => !one.Cause.IsOnlyVisit).Select(one => one.After.CustomerId);
+        await replenishments.UpdateAsync(connection, [.. mayHaveBought], cancellation);
         var moves = await audiences.UpdateAsync(connection, changes, cancellation);
         var messages = toMessages(changes).Select(message => new OutboxMessage(Guid.CreateVersion7(), message));
         await outbox.AddAsync(connection, [.. messages, .. moves], cancellation);
@@ -133,7 +134,7 @@ internal sealed class ProfileStore(
                 returning customer_id, live, visit, consent, imported_at
             )
             select customer_id, bool_or(live) as is_live, bool_or(visit) as is_visit, bool_or(consent) as is_consent,
-                   bool_and(imported_at is not null) as is_imported
+                   bool_and(imported_at is not null) as is_imported, bool_and(visit) as is_only_visit
             from taken group by customer_id order by customer_id
             """;
     }

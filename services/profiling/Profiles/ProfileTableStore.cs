@@ -1,5 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Customers;
+using Ecom.Profiling.Events;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -54,9 +55,9 @@ internal static class ProfileTableStore
         join customers c using (customer_id)
         cross join (select max(placed_at) as placed_at from orders) newest
         left join lateral (
-            select max(nullif(v.at, 'epoch')) as last_seen_at, sum(v.views) as views, sum(v.carts) as carts
-            from customer_browsers link join browser_visits v using (anonymous_id)
-            where link.customer_id = c.customer_id and owns(link, v.at)
+            select max(v.last_seen_at) as last_seen_at, sum(v.views) as views, sum(v.carts) as carts
+            from customer_browsers link cross join lateral ({ActivityQuery.BrowserVisits}) v
+            where link.customer_id = c.customer_id
         ) b on true
         left join lateral (
             select count(*) as orders, sum(spent) as spent, min(placed_at) as first_order_at,

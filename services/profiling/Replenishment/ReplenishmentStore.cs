@@ -1,61 +1,25 @@
+using Ecom.Algorithms.Repurchase;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Profiling.Replenishment;
 
-/// <summary>Computes when customers need a product again, from the intervals between purchases.</summary>
+/// <summary>Stores when products are due for customers, according to their <see cref="Habit"/>.</summary>
 internal sealed class ReplenishmentStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
-    /// <summary>A product that is overdue for longer, or by more than its interval, has been given up.</summary>
-    public const int MaxOverdueDays = 30;
+    private const int BatchSize = 500;
 
-    private const int BatchSize = 1_000;
-    private const int SampleSize = 20_000;
-
-    // How the customers in "chosen" buy each variant group. An order within two days adds to the previous one. The
-    // median is the lower one, because a skipped purchase makes an interval too long.
-    private const string Habits = """
-        habits as (
-            select chosen.customer_id, habit.* from chosen cross join lateral (
-                select group_id, max(day) as last_day, count(*) filter (where gap > 2) as repeats,
-                       percentile_disc(0.5) within group (order by gap) filter (where gap > 2) as days,
-                       min(product_id) filter (where is_last) as product_id
-                from (
-                    select *, day - lag(day) over series as gap, lead(day) over series is null as is_last
-                    from (
-                        select line.product_id, coalesce(known.group_id, line.product_id) as group_id,
-                               (o.placed_at at time zone @zone)::date as day
-                        from customer_orders o cross join lateral (
-                            select unnest(o.products)
-                            except select unnest(r.products) from refunds r where r.order_id = o.order_id
-                        ) line (product_id)
-                        left join lateral (
-                            select group_id, is_charge from products where product_id = line.product_id limit 1
-                        ) known on true
-                        where o.customer_id = chosen.customer_id and known.is_charge is not true
-                    ) lines
-                    window series as (partition by group_id order by day, product_id)
-                ) purchases
-                group by group_id
-            ) habit
-            where (
-                select granted from consents where customer_id = chosen.customer_id and purpose = 'profiling'
-            ) is not false
-        )
-        """;
+    private static readonly DateOnly _epoch = DateOnly.FromDateTime(DateTime.UnixEpoch);
 
     /// <summary>Recomputes the replenishments of customers who have a profile, in the current transaction.</summary>
-    public Task UpdateAsync(NpgsqlConnection connection, string[] ids, CancellationToken cancellation)
+    public async Task UpdateAsync(NpgsqlConnection connection, string[] ids, CancellationToken cancellation)
     {
-        // A second purchase may be a gift or another colour, so it counts only if others rebuy the product too.
-        const string Sql = $"""
-            with chosen as (select unnest(@ids) as customer_id), {Habits}, due as (
-                select customer_id, product_id, last_day + expected as due_on,
-                       last_day + expected + least(expected, @MaxOverdueDays) as expires_on
-                from habits left join repurchase_intervals typical using (group_id)
-                cross join coalesce(habits.days, typical.days) as expected
-                where (repeats >= 2 or typical.days is not null) and last_day + expected + @MaxOverdueDays >= @today
+        const string Sql = """
+            with due as (
+                select customer_id, product_id, date 'epoch' + first_day, date 'epoch' + last_day
+                from unnest(@Customers, @Products, @FirstDays, @LastDays)
+                    as due (customer_id, product_id, first_day, last_day)
             ), outdated as (
                 delete from replenishments
                 where customer_id = any(@ids)
@@ -68,8 +32,28 @@ internal sealed class ReplenishmentStore(NpgsqlDataSource database, Shop shop, T
             set due_on = excluded.due_on, expires_on = excluded.expires_on
             """;
 
-        var today = shop.GetDay(clock.GetUtcNow());
-        return connection.ExecuteAsync(Sql, new { ids, zone = shop.TimeZone.Id, today, MaxOverdueDays }, cancellation);
+        if (ids is [])
+        {
+            return;
+        }
+
+        var today = shop.GetDay(clock.GetUtcNow()).DayNumber - _epoch.DayNumber;
+        var buyers = Array.ConvertAll(ids, id => new Buyer(id, GuestId: null));
+        var due = (
+            from purchases in await PurchaseReader.ReadAsync(connection, buyers, shop.TimeZone, cancellation)
+            let series = new PurchaseSeries(purchases.Lines)
+            let days = series.ToHabit().GetDueDays(purchases.TypicalDays)
+            where days?.Last >= today
+            select (purchases.BuyerId, series.UsualVariant, Days: days.GetValueOrDefault())).ToArray();
+        var values = new
+        {
+            ids,
+            Customers = Array.ConvertAll(due, one => one.BuyerId),
+            Products = Array.ConvertAll(due, one => one.UsualVariant),
+            FirstDays = Array.ConvertAll(due, one => one.Days.First),
+            LastDays = Array.ConvertAll(due, one => one.Days.Last),
+        };
+        await connection.ExecuteAsync(Sql, values, cancellation);
     }
 
     /// <summary>Continues the pass over all customers that follows a change of the typical intervals.</summary>
@@ -101,18 +85,11 @@ internal sealed class ReplenishmentStore(NpgsqlDataSource database, Shop shop, T
     }
 
     /// <summary>Estimates the typical intervals from a sample of buyers, and starts a pass if any changed.</summary>
-    public Task EstimateAsync(CancellationToken cancellation)
+    public async Task EstimateAsync(CancellationToken cancellation)
     {
-        // Durable goods are bought again too, but by few buyers and after any time.
-        const string Sql = $"""
-            with chosen as (
-                select customer_id from profiles where orders > 0 order by hashtext(customer_id) limit @SampleSize
-            ), {Habits}, typical as (
-                select group_id, percentile_disc(0.5) within group (order by days) as days
-                from habits group by group_id
-                having count(days) >= 3 and 5 * count(days) >= count(*)
-                   and percentile_disc(0.75) within group (order by days)
-                       <= 2 * percentile_disc(0.25) within group (order by days)
+        const string Sql = """
+            with typical as (
+                select * from unnest(@groups, @days) as estimated (group_id, days) where days <> 0
             ), outdated as (
                 delete from repurchase_intervals where group_id not in (select group_id from typical) returning 1
             ), changed as (
@@ -125,7 +102,21 @@ internal sealed class ReplenishmentStore(NpgsqlDataSource database, Shop shop, T
             where exists (select from outdated) or exists (select from changed)
             """;
 
-        return database.ExecuteAsync(Sql, new { SampleSize, zone = shop.TimeZone.Id }, cancellation, timeoutSeconds: 0);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var (counts, lines) = (new Dictionary<string, RepurchaseCounts>(), 0);
+        var buyers = await PurchaseReader.SampleAsync(connection, cancellation);
+        foreach (var batch in buyers.Chunk(BatchSize).TakeWhile(_ => lines < RepurchaseCounts.MaxLines))
+        {
+            foreach (var purchases in await PurchaseReader.ReadAsync(connection, batch, shop.TimeZone, cancellation))
+            {
+                counts.TryAdd(purchases.GroupId, new RepurchaseCounts());
+                counts[purchases.GroupId].Add(new PurchaseSeries(purchases.Lines));
+                lines += purchases.Lines.Length;
+            }
+        }
+
+        int[] days = [.. counts.Values.Select(one => (int)one.GetTypicalDays())];
+        await connection.ExecuteAsync(Sql, new { groups = counts.Keys.ToArray(), days }, cancellation);
     }
 
     /// <summary>Returns totals that change when a new estimate is worthwhile.</summary>

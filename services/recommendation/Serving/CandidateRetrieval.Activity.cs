@@ -51,10 +51,10 @@ internal readonly ref partial struct CandidateRetrieval
         var (today, count) = (VisitorActivity.ToDay(Now), 0);
         for (var at = 0; at < buffer.Length; at++)
         {
-            var habit = Activity.GetHabit(at);
-            if (habit.GetScore(today, Intervals?.GetDays(habit.Hash) ?? 0) is var score and > 0)
+            var (hash, habit) = Activity.GetHabit(at);
+            if (habit.GetScore(today, Intervals?.GetDays(hash) ?? 0) is var score and > 0)
             {
-                buffer[count++] = (-score, habit.Hash);
+                buffer[count++] = (-score, hash);
             }
         }
 

@@ -136,7 +136,11 @@ internal sealed record Basket(string OrderId, string? Visitor, DateOnly Day, IRe
         [.. order.Lines.Select(line => line.ProductId).Distinct(StringComparer.Ordinal)])
     {
         PlacedAt = order.PlacedAt,
-        Quantities = [.. order.Lines.DistinctBy(line => line.ProductId).Select(line => line.Quantity)],
+        Quantities =
+        [
+            .. order.Lines.GroupBy(line => line.ProductId, line => (long)line.Quantity)
+                .Select(units => int.CreateSaturating(units.Sum())),
+        ],
         Total = order.Total.Amount,
     };
 }

@@ -1,5 +1,5 @@
+using Ecom.Algorithms.Repurchase;
 using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Products;
 
@@ -46,15 +46,16 @@ internal sealed class StateEncoder(Catalogue catalogue)
     }
 
     // A single purchase is kept too, because other customers may show later that the product gets used up.
-    private Habit[] GetHabits(VisitorHistory history)
+    private (ulong Hash, Habit Habit)[] GetHabits(VisitorHistory history)
     {
         var isRepeated = history.Purchases.GroupBy(one => catalogue.GetGroupId(one.ProductId))
-            .Select(purchases => new PurchaseSeries(purchases).ToHabit())
-            .OrderByDescending(habit => habit.LastDay).ThenBy(habit => habit.Hash)
-            .ToLookup(habit => habit.Weight > 0);
+            .Select(purchases => new PurchaseSeries(purchases))
+            .Select(series => (Hash: IdHash.Compute(series.UsualVariant), Habit: series.ToHabit()))
+            .OrderByDescending(one => one.Habit.LastDay).ThenBy(one => one.Hash)
+            .ToLookup(one => one.Habit.Weight > 0);
         return
         [
-            .. isRepeated[true].Take(MaxHabits).OrderByDescending(habit => habit.Weight),
+            .. isRepeated[true].Take(MaxHabits).OrderByDescending(one => one.Habit.Weight),
             .. isRepeated[false].Take(MaxSinglePurchases),
         ];
     }

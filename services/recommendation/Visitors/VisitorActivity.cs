@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
-using Ecom.Recommendation.Lists.BuyAgain;
+using Ecom.Algorithms.Repurchase;
 
 namespace Ecom.Recommendation.Visitors;
 
@@ -50,10 +50,10 @@ internal readonly ref struct VisitorActivity
     }
 
     /// <summary>Returns one of the purchased products, the most regular first.</summary>
-    public Habit GetHabit(int at)
+    public (ulong Hash, Habit Habit) GetHabit(int at)
     {
         var (hash, data) = Read(RecentCount + at);
-        return new(hash, (ushort)data, (int)(data >> 16) & Habit.MaxDays, (int)(data >> 26));
+        return (hash, new((ushort)data, (int)(data >> 16) & Habit.MaxDays, (int)(data >> 26)));
     }
 
     /// <summary>Returns one of the terms of the searches, newest search first.</summary>
@@ -64,12 +64,14 @@ internal readonly ref struct VisitorActivity
     }
 
     /// <summary>Adds at most 255 entries of each kind to an encoded <see cref="VisitorState"/>.</summary>
-    public static byte[] Append(byte[] state, RecentProduct[] recent, Habit[] habits, SearchTerm[] terms)
+    public static byte[] Append(
+        byte[] state, RecentProduct[] recent, (ulong Hash, Habit Habit)[] habits, SearchTerm[] terms)
     {
         (ulong Hash, int Data)[] entries =
         [
             .. recent.Select(one => (one.Hash, (int)one.Interest | (one.ViewRank << 8))),
-            .. habits.Select(one => (one.Hash, (ushort)one.LastDay | (one.Days << 16) | (one.Weight << 26))),
+            .. habits.Select(one =>
+                (one.Hash, (ushort)one.Habit.LastDay | (one.Habit.Days << 16) | (one.Habit.Weight << 26))),
             .. terms.Select(one =>
                 ((ulong)one.Term, (ushort)one.Day | (one.Age << 16) | (one.IsCategory ? 1 << 24 : 0))),
         ];

@@ -1,4 +1,4 @@
-using Ecom.Recommendation.Lists.BuyAgain;
+using Ecom.Algorithms.Repurchase;
 
 namespace Ecom.Recommendation.Visitors;
 

@@ -100,8 +100,36 @@ public sealed record CustomerEnteredAudience
     /// </summary>
     public required string Cause { get; init; }
 
+    /// <summary>Up to 20 products that make the customer a member, such as the cart; null if there are none.</summary>
+    public IReadOnlyList<MatchedProduct>? MatchedProducts { get; init; }
+
     /// <summary>When the customer entered the audience, in UTC.</summary>
     public required DateTimeOffset EnteredAt { get; init; }
+}
+
+/// <summary>A product that makes a customer a member of an audience.</summary>
+public sealed record MatchedProduct
+{
+    /// <summary>Product id.</summary>
+    public required string ProductId { get; init; }
+
+    /// <summary>Why it matched: "cart", "viewed", "due", "ordered" or "other". More values may be added.</summary>
+    public required string Reason { get; init; }
+
+    /// <summary>The name in the catalogue; null if unknown.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The list price in minor units of the base currency; null if unknown.</summary>
+    public long? Price { get; init; }
+
+    /// <summary>The URL of the product's page; null if unknown.</summary>
+    public string? Url { get; init; }
+
+    /// <summary>The URL of the main image; null if unknown.</summary>
+    public string? ImageUrl { get; init; }
+
+    /// <summary>The units in the customer's open cart; null if there are none.</summary>
+    public int? Quantity { get; init; }
 }
 
 /// <summary>A customer left an audience. Published by profiling, never for imported history.</summary>

@@ -60,4 +60,33 @@ public sealed class AudienceBuilderTests(DemoShop shop)
         await tab.SeeAsync("filter by channel does not carry over");
         await tab.SeeAsync("Customers in the audience");
     }
+
+    [Fact]
+    public async Task An_audience_from_a_template_shows_the_products_for_its_mail()
+    {
+        var (customers, marketer) = (new TestCustomers(shop), shop.As(Roles.Marketer));
+        await customers.AddAsync(1, consenting: 1);
+        await customers.SendAsync(new
+        {
+            type = "track",
+            @event = "Product Shared",
+            userId = customers.GetId(0),
+            timestamp = DateTimeOffset.UtcNow.AddHours(-2),
+            properties = new { product_id = "<i>lamp" },
+        });
+        var sent = new { purpose = "marketing", condition = "count_events(\"Product Shared\") > 0" };
+        await Eventually.ReadAsync(
+            () => marketer.PostAsync("profiling", "/v1/audiences/preview", sent), found => (int)found["size"]! > 0);
+
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/audiences/new");
+        await tab.Button("Viewed but not bought").ClickAsync();
+        await Expect(tab.Figure("Later event").GetByLabel("Length")).ToHaveValueAsync("90");
+        await tab.Page.GetByLabel("Event", new() { Exact = true }).FillAsync("Product Shared");
+        await tab.FillAsync("Name", customers.City);
+        await tab.SeeAsync(customers.GetId(0), tab.Card("Live size"));
+        await tab.Button("Save audience").ClickAsync();
+        await tab.SeeAsync("<i>lamp", tab.Card("Products for the mail"));
+        await tab.CheckLayoutAsync("audience-products");
+        await marketer.PostAsync("profiling", $"/v1/audiences/{tab.Page.Url.Split('/')[^1]}/retire");
+    }
 }

@@ -16,7 +16,7 @@ public sealed class DestinationPlanTests(Backends backends)
         insert into consents select 'c' || i, 'marketing', true, now() from generate_series(1, {Many}) i;
         insert into customers (customer_id) values ('c1');
         insert into audiences (audience_id, name, purpose, condition, created_by, created_at, filled_at)
-        values ('{_id}', 'All', 'marketing', 'orders >= 0', 'test', now(), now());
+        values ('{_id}', 'All', 'marketing', 'cart_items > 0', 'test', now(), now());
         insert into audience_members select '{_id}', customer_id, now() from consents;
         insert into destinations (destination_id, name, kind, url, send_predictions, recommended_products, is_paused)
         values ('{_id}', 'Mail', 'brevo', '', true, 3, true);

@@ -1,3 +1,4 @@
+using Ecom.IntegrationTests.Profiling;
 using Ecom.IntegrationTests.Recommendation;
 using Ecom.Profiling.Profiles;
 using Ecom.Testing;
@@ -73,6 +74,49 @@ public sealed class DestinationPropertyTests(Backends backends) : DestinationFix
         Assert.All(Tools.SelectMany(tool => tool.Contacts.Values), contact => Assert.Empty(contact.Properties));
     }
 
+    [Fact]
+    public async Task A_contact_has_the_products_of_each_of_its_lists_until_it_leaves()
+    {
+        await AddCustomersAsync("ann");
+        await PublishAsync(ShopMessages.Listed("tea", 3) with { Name = "Green tea" });
+        await ConsumedAsync();
+        await TrackAsync("Product Added", "tea");
+        await TrackAsync("Product Viewed", "cup");
+        await ConnectAsync();
+        await AddSyncsAsync(await SaveAsync("Carts", "cart_items > 0"));
+        await WaitForMembersAsync(Tools, "ann");
+        Assert.All(Tools, tool => Assert.Equal("Green tea", tool.Find("ann")!.Properties["ecom_cart_1_name"]));
+        await WaitForValueAsync("ann", "ecom_cart_1_price", "3.00");
+
+        var audienceId = await SaveAsync("Views", "count_events(\"Product Viewed\") > 0");
+        var campaign = await SendAsync(
+            "POST /v1/campaigns", new { audienceId, name = "Reminder", controlShare = 0.01, windowDays = 7 });
+        await Eventually.BeTrueAsync(async () => await CountAsync("campaign_members") == 1);
+        await ExecuteAsync("update campaign_members set is_control = false");
+        await AddSyncsAsync($"{campaign["campaignId"]}");
+        await WaitForValueAsync("ann", "ecom_viewed_1_id", "cup");
+        await TrackAsync("Product Added", "tea");
+        await WaitForValueAsync("ann", "ecom_cart_1_quantity", "2");
+
+        await TrackAsync("Product Removed", "tea", quantity: 2);
+        await WaitForValueAsync("ann", "ecom_cart_1_name", null);
+        await WaitForValueAsync("ann", "ecom_viewed_1_id", "cup");
+        await IdentifyAsync(new { consents = new { marketing = false } }, "ann");
+        await Eventually.BeTrueAsync(() => Tools.All(tool => tool.Find("ann")!.Properties.IsEmpty));
+
+        Task TrackAsync(string name, string product, int quantity = 1) => IngestAsync(
+            "/v1/track", new { userId = "ann", @event = name, properties = new { product_id = product, quantity } });
+
+        async Task<string> SaveAsync(string name, string condition)
+        {
+            var saved = await SendAsync("POST /v1/audiences", new { name, purpose = "marketing", condition });
+            var id = $"{saved["audience"]!["audienceId"]}";
+            await Eventually.ReadAsync(
+                () => SendAsync($"GET /v1/audiences/{id}"), one => (int?)one["size"] == 1 && one["filledAt"] != null);
+            return id;
+        }
+    }
+
     public override async Task DisposeAsync()
     {
         await _recommendation.DisposeAsync();
@@ -85,7 +129,7 @@ public sealed class DestinationPropertyTests(Backends backends) : DestinationFix
         return _recommendation.Service.Address.ToString();
     }
 
-    private async Task WaitForValueAsync(string customer, string name, string value) =>
+    private async Task WaitForValueAsync(string customer, string name, string? value) =>
         await Task.WhenAll(Tools.Select(tool =>
             WaitForStatusAsync(tool, _ => tool.Find(customer)!.Properties.GetValueOrDefault(name) == value)));
 }

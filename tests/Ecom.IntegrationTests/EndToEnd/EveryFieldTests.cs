@@ -179,7 +179,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         // A transaction id can be any number, including one of the amounts.
         var trace = new Regex($@"(?<![\w.-]|""transaction_id"":""?)({string.Join('|', traces)})(?![\w-])");
         var emptied = new Regex(
-            @"^(ingestion\.events|feature_store\.shop_events|fraud\.decisions|profiling\.(custom_events|customers)) ");
+            @"^(ingestion\.events|feature_store\.shop_events|fraud\.decisions|profiling\.(events|customers)) ");
         bool HasTrace(string row) => trace.Matches(row).Any(found =>
             !SentFields.Anonymised.Any(kept => kept.Table == row.Split(' ')[0] && kept.Value == found.Value));
         await HoldsAsync(async () =>

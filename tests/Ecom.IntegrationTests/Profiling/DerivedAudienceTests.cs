@@ -73,7 +73,7 @@ public sealed class DerivedAudienceTests(Backends backends) : ProfilingFixture(b
         await PublishAsync(Consenting("eve") with { Birthday = "12-31" });
         await PublishAsync(Consenting("guest") with { Birthday = "01-01" });
         await PublishAsync(Consenting("leap") with { Birthday = "02-29" });
-        foreach (var days in new[] { 59, 39, 19 })
+        foreach (var days in new[] { 54, 34, 14 })
         {
             await PublishAsync(Order($"o{days}", "leap", _clock.Now.AddDays(-days), products: ["tea", $"p{days}"]));
         }
@@ -86,7 +86,7 @@ public sealed class DerivedAudienceTests(Backends backends) : ProfilingFixture(b
         Assert.Equal(["eve"], await ReadMembersAsync(derived));
         Assert.Equal(["jan"], await PreviewAsync("days_until_birthday == 1"));
         Assert.Equal(["leap"], await PreviewAsync("days_until_birthday == 59 and days_until_replenishment == 1"));
-        Assert.Empty(await PreviewAsync("days_until_replenishment(\"p19\") < 99 or days_until_next_order < 9"));
+        Assert.Empty(await PreviewAsync("days_until_replenishment(\"p14\") < 99 or days_until_next_order < 9"));
 
         _clock.Now += TimeSpan.FromMinutes(20);
         await DrainAsync();

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Dapper;
+using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Messaging;
@@ -54,6 +55,11 @@ public sealed class EventFillTests(Backends backends) : EventConditionFixture(ba
             count_cart(category == "Gifts") == 3 and cart_value == 900 and orders == 1
             and count_events("Order Completed", group == "teas" and price == 700 and coupon == "hello") == 1
             """));
+
+        // The earlier release has counted the other two, unless their messages were still in the queue.
+        Assert.Equal("ann", await MatchAsync("""events_7d("Product Added") == 1"""));
+        await SendAsync(_pages["2"].Messages[0].As<InteractionsRecorded>());
+        Assert.Equal("ann", await MatchAsync("""events_7d("Product Added") == 2"""));
         Assert.Equal((3, 1), (await CountAsync("events"), await CountAsync("products where cost = 100")));
     }
 
@@ -85,7 +91,7 @@ public sealed class EventFillTests(Backends backends) : EventConditionFixture(ba
         return database;
     }
 
-    private static LogPage Page(string next, bool caughtUp, params object[] messages) => new()
+    internal static LogPage Page(string next, bool caughtUp, params object[] messages) => new()
     {
         Next = next,
         CaughtUp = caughtUp,

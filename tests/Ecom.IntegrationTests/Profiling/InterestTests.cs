@@ -62,9 +62,8 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
         Assert.InRange(Share(later, "Mugs"), 0.3, 0.35);
 
         await PublishAsync(Erased("ann", now));
-        await Eventually.BeTrueAsync(async () => await CountAsync("touched_products where owner = 'c:ann'") == 0
-            && await CountAsync("profiles where customer_id = 'ann'") == 0
-            && await CountAsync("active_hours where owner = 'c:ann'") == 0);
+        await Eventually.BeTrueAsync(async () => await CountAsync("events where customer_id = 'ann'") == 0
+            && await CountAsync("profiles where customer_id = 'ann'") == 0);
     }
 
     private static double Share(JsonElement interests, string category) =>

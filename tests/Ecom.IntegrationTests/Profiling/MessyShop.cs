@@ -116,7 +116,7 @@ internal sealed class MessyShop(DateTimeOffset now)
         {
             birthday = $"{Pick("1984", "0000", "-")}-{now.AddDays(_random.Next(-10, 30)):MM-dd}",
             createdAt = now.AddDays(-registeredDaysAgo),
-            consents = new[] { new { purpose = "marketing", granted } },
+            consents = new[] { new { purpose = "marketing", granted, at = now.AddDays(-registeredDaysAgo) } },
         },
     });
 

@@ -69,12 +69,15 @@ public sealed class ProfilingPlanTests(Backends backends)
             insert into active_hours (owner, hour, views, carts, searches)
             select owner, hour - interval '1 day', 1, 1, 0 from active_hours;
             insert into touched_products select owner, 'milk', 1 from touched_products;
-            analyze active_hours, touched_products;
+            insert into events (event_id, at, customer_id, name, product_id, quantity, is_in_totals)
+            select gen_random_uuid(), now(), substr(owner, 3), 'Product Viewed', product_id, 1, false
+            from touched_products;
+            analyze active_hours, touched_products, events;
             """);
         string[] batch = [.. Enumerable.Range(1, 500).Select(number => $"c{number}")];
         await using var connection = await Database.OpenConnectionAsync();
 
-        // These two tables have twice as many rows as any other.
+        // These tables have twice as many rows as any other.
         await AssertCheapAsync<InterestStore>(store => store.ReadAsync(connection, batch, default), max: Many);
     }
 
@@ -207,7 +210,13 @@ public sealed class ProfilingPlanTests(Backends backends)
             insert into carts select customer_id, now() - interval '2 days', 1, 1, '{tea}', '{1}', '{1}' from customers;
             insert into changed_customers (customer_id, live, visit) values ('c1', true, false);
             update audiences set condition = 'minutes_since_cart > 60 or count_events("Order Completed", "1d") > 0
-                or minutes_since("Product Added", "7d", not followed_by("Order Completed", "group")) > 60';
+                or minutes_since("Product Added", "7d", not followed_by("Order Completed", "group")) > 60
+                or events_7d("Product Added") > 0 or count_events("Order Completed", group == "tea" and kept > 0) > 0';
+            insert into products (product_id, version, name) select customer_id, 1, '' from customers;
+            insert into refunds (refund_id, customer_id, order_id, amount)
+            select order_id, customer_id, order_id, 1 from orders;
+            update events set is_in_totals = false;
+            delete from audience_members where customer_id = 'c1';
             analyze;
             """);
         await AssertCheapAsync<ProfileStore>(profiles => RefreshAsync(profiles, DueMarks.News));

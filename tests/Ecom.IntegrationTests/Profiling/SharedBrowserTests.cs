@@ -29,7 +29,7 @@ public sealed class SharedBrowserTests(Backends backends) : ProfilingFixture(bac
 
             await AssertOthersAsync(tablet);
             Assert.Equal(1, await CountAsync($"refunds where anonymous_id = '{order}'"));
-            Assert.Equal(4, await CountAsync($"active_hours where owner = 'b:{order}'"));
+            Assert.Equal(4, await CountAsync($"events where anonymous_id = '{order}'"));
             Assert.Equal(0, await CountAsync($"sign_ins where customer_id = '{tablet.Ann}'"));
         }
     }

@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Repurchase;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
@@ -40,7 +41,7 @@ internal sealed class TemplateRecount
     /// <param name="leaving">The customers with a high chance of leaving, which only the model knows.</param>
     public Dictionary<string, string[]> FindMembers(IReadOnlySet<string> leaving)
     {
-        var sellers = _people.SelectMany(one => one.Placed).CountBy(GetProduct).OrderByDescending(one => one.Value)
+        var sellers = _people.SelectMany(one => one.Placed).CountBy(GetGroup).OrderByDescending(one => one.Value)
             .ThenBy(one => one.Key, StringComparer.Ordinal).Select(one => one.Key).ToArray();
         var highSpend = GetQuantile(_people.Where(one => one.Orders.Length > 0).Select(GetSpend), 0.8);
         var typical = FindTypicalIntervals();
@@ -51,10 +52,11 @@ internal sealed class TemplateRecount
             ["abandoned-checkout"] = one => one.FindOpen(InteractionKind.CheckoutStarted).Any(IsAbandoned),
             ["viewed-not-bought"] = one => one.Steps.Any(view =>
                 view.Kind == InteractionKind.ProductViewed && IsAbandoned(view) && !one.Placed.Any(order =>
-                    order.PlacedAt > view.OccurredAt && GetGroup(GetProduct(order)) == GetGroup(view.ProductId!))),
-            ["cross-sell"] = one => one.Orders.Any(order => GetProduct(order) == sellers[0])
-                && one.Orders.All(order => GetProduct(order) != sellers[1]),
-            ["replenishment"] = one => GetHabits(one).Any(habit => IsDue(habit, typical)),
+                    GetAge(order.PlacedAt) < 90 && GetGroup(order) == GetGroup(view.ProductId!))),
+            ["cross-sell"] = one => GetKept(one).Any(order => GetGroup(order) == sellers[0])
+                && one.Orders.All(order => GetGroup(order) != sellers[1]),
+            ["replenishment"] = one => GetSeries(one).Any(
+                own => own.Series.ToHabit().GetScore(GetDay(_now), typical[own.Group]) > 0),
             ["birthday"] = one => Enumerable.Range(0, 8).Any(days => IsBirthday(one, _now.AddDays(days))),
             ["win-back"] = one => one.Orders is [_, .., var last] && GetAge(last.PlacedAt) >= 60,
             ["likely-to-leave"] = one => one.Orders.Length >= 2 && leaving.Contains(one.Traits.CustomerId),
@@ -64,9 +66,10 @@ internal sealed class TemplateRecount
             ["registered-without-order"] = one => one.Orders is [] && GetAge(one.Traits.RegisteredAt!.Value) >= 1,
             ["discount-lovers"] = one => one.Orders.Length >= 2 && one.Orders.Length
                 <= 2 * one.Orders.Count(order => order.Coupons.Count > 0 || order.Discount?.BaseAmount > 0),
-            ["category-fans"] = one => one.Orders.Count(order =>
+            ["category-fans"] = one => GetKept(one).Count(order =>
                 GetAge(order.PlacedAt) < 365 && _products[GetProduct(order)].Category != "Other") >= 2,
-            ["no-email-opened"] = one => one.Opens.All(at => GetAge(at) > 90),
+            ["no-email-opened"] = one => GetAge(one.Traits.Consents[0].At) >= 90
+                && one.Opens.All(at => GetAge(at) > 90),
         };
         return rules.ToDictionary(rule => rule.Key, rule => _people.Where(one => one.Traits.Consents[0].Granted)
             .Where(rule.Value).Select(one => one.Traits.CustomerId).ToArray());
@@ -74,7 +77,7 @@ internal sealed class TemplateRecount
 
     private static string GetProduct(OrderPlaced order) => order.Lines.Single().ProductId;
 
-    private static long GetDay(DateTimeOffset time) => time.UtcTicks / TimeSpan.TicksPerDay;
+    private static int GetDay(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Days;
 
     private static long GetQuantile(IEnumerable<long> values, double share)
     {
@@ -95,31 +98,24 @@ internal sealed class TemplateRecount
         one.Orders.Sum(order => order.Total.BaseAmount)
         - one.Orders.SelectMany(order => _refunds[order.OrderId]).Sum(refund => refund.Total.BaseAmount);
 
-    private IEnumerable<Habit> GetHabits(Person one) =>
-        from order in one.Orders
-        where !_refunds.Contains(order.OrderId)
-        group GetDay(order.PlacedAt) by GetGroup(GetProduct(order)) into days
-        select new Habit(days.Key, days.Last(), [.. days.Zip(days.Skip(1), (a, b) => b - a).Where(gap => gap > 2)]);
+    private string GetGroup(OrderPlaced order) => GetGroup(GetProduct(order));
 
-    private Dictionary<string, long> FindTypicalIntervals() => (
-        from buyers in _people.SelectMany(GetHabits).GroupBy(habit => habit.Group)
-        let own = buyers.Where(habit => habit.Gaps.Length > 0).Select(habit => GetQuantile(habit.Gaps, 0.5)).ToArray()
-        where own.Length >= Math.Max(3, buyers.Count() / 5.0) && GetQuantile(own, 0.75) <= 2 * GetQuantile(own, 0.25)
-        select (buyers.Key, GetQuantile(own, 0.5))).ToDictionary();
+    private IEnumerable<OrderPlaced> GetKept(Person one) =>
+        one.Orders.Where(order => !_refunds.Contains(order.OrderId));
 
-    private bool IsDue(Habit habit, Dictionary<string, long> typical)
-    {
-        if (!typical.TryGetValue(habit.Group, out var interval) && habit.Gaps.Length < 2)
+    // The audience must follow the rule of the list buy-again, which has tests of its own.
+    private IEnumerable<(string Group, PurchaseSeries Series)> GetSeries(Person one) =>
+        from order in GetKept(one)
+        group new Purchase(GetProduct(order), GetDay(order.PlacedAt), 1) by GetGroup(order) into purchases
+        select (purchases.Key, new PurchaseSeries(purchases));
+
+    private Dictionary<string, double> FindTypicalIntervals() =>
+        _people.SelectMany(GetSeries).GroupBy(own => own.Group, own => own.Series).ToDictionary(all => all.Key, all =>
         {
-            return false;
-        }
-
-        interval = habit.Gaps is [] ? interval : GetQuantile(habit.Gaps, 0.5);
-        var days = habit.LastDay + interval - GetDay(_now);
-        return days <= 7 && -days <= Math.Min(30, interval);
-    }
-
-    private sealed record Habit(string Group, long LastDay, long[] Gaps);
+            var counts = new RepurchaseCounts();
+            all.ToList().ForEach(counts.Add);
+            return counts.GetTypicalDays();
+        });
 
     // Placed includes the orders that were cancelled.
     private sealed record Person(

@@ -36,6 +36,7 @@ public sealed class TemplateTests(Backends backends, IngestionFixture ingestion,
         var client = new CustomerClient(Service.CreateClient("admin"));
         var templates = await client.GetAudienceTemplatesAsync();
         Assert.Equal(15, templates.Count);
+        Assert.All(templates, template => Assert.Null(template.MissingData));
         foreach (var template in templates)
         {
             await client.CreateAudienceAsync(new(template.Id, "marketing", template.Condition));

@@ -1,5 +1,4 @@
-using Ecom.Recommendation.Lists.BuyAgain;
-using Ecom.Recommendation.Products;
+using Ecom.Algorithms.Repurchase;
 using Ecom.Recommendation.Visitors;
 using Ecom.Simulator.Fashion;
 
@@ -37,8 +36,8 @@ public sealed class BuyAgainTests
         static PurchaseSeries Weekly(params string[] ids) => new(ids.Select((id, at) => new Purchase(id, 7 * at, 1)));
 
         Assert.Empty(Weekly("S", "M", "L").Gaps);
-        Assert.Equal(IdHash.Compute("dark"), Weekly("dark", "dark", "mild").ToHabit().Hash);
-        Assert.Equal(IdHash.Compute("mild"), Weekly("dark", "dark", "mild", "mild").ToHabit().Hash);
+        Assert.Equal("dark", Weekly("dark", "dark", "mild").UsualVariant);
+        Assert.Equal("mild", Weekly("dark", "dark", "mild", "mild").UsualVariant);
     }
 
     [Theory]

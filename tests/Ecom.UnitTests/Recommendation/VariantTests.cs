@@ -47,7 +47,7 @@ public sealed class VariantTests : IDisposable
     public void A_returned_size_is_not_preferred()
     {
         var (page, bought) = (_request with { Anchors = ["cap-red-M"] }, VisitorState.Encode(1, ["cap-tan-S"], [], []));
-        var kept = VisitorActivity.Append(bought, [], [new(IdHash.Compute("cap-tan-S"), 0, 0, 0)], []);
+        var kept = VisitorActivity.Append(bought, [], [(IdHash.Compute("cap-tan-S"), new(0, 0, 0))], []);
 
         Assert.Equal("tee-red-S", Show(page, kept));
         Assert.Equal("tee-tan-M", Show(page, VisitorActivity.Append(bought, [], [], [])));

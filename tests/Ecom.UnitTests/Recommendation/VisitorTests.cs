@@ -1,4 +1,4 @@
-using Ecom.Recommendation.Lists.BuyAgain;
+using Ecom.Algorithms.Repurchase;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Visitors;
 
@@ -82,7 +82,7 @@ public sealed class VisitorTests
     public void A_state_with_activity_can_be_read_by_a_release_that_does_not_know_it()
     {
         var recent = new RecentProduct(1, Interest.Bought, 50);
-        var habit = new Habit(ulong.MaxValue - 5, 40_000, Habit.MaxDays, 49);
+        var habit = (ulong.MaxValue - 5, new Habit(40_000, Habit.MaxDays, 49));
         var term = new SearchTerm(uint.MaxValue, 40_000, 12, IsCategory: true);
         var plain = VisitorState.Encode(9, ["p"], [], [], 7, [("q", Interest.Wished)]);
         var value = VisitorActivity.Append(plain, [recent], [habit], [term]);

@@ -21,8 +21,8 @@ public sealed record Audience(
 /// <summary>A field that this shop's conditions can use, with its possible values if there are only a few.</summary>
 public sealed record AvailableField(string Name, IReadOnlyList<string> Values);
 
-/// <summary>A standard audience to start from.</summary>
-public sealed record AudienceTemplate(string Id, string Name, string Description, string Condition);
+/// <summary>A standard audience to start from. It is not offered while data is missing.</summary>
+public sealed record AudienceTemplate(string Id, string Name, string Description, string Condition, string? MissingData);
 
 /// <summary>A value that the shop uses. It has a label if it is an id.</summary>
 public sealed record Suggestion(string Value, string? Label);

@@ -9,6 +9,7 @@ public sealed record EventSelection(string? Event)
     public const string Order = "Order Completed";
 
     private const string FollowedBy = "followed_by";
+    private const string HasEvent = "has_event";
 
     public TimeWindow Window { get; init; } = new(WindowKind.Always);
 
@@ -19,6 +20,9 @@ public sealed record EventSelection(string? Event)
 
     /// <summary>What a following event must share with the first one: "product", "group" or nothing.</summary>
     public string Same { get; init; } = "";
+
+    /// <summary>Whether a following event also counts if it came first. It then has a window.</summary>
+    public bool MayPrecede { get; init; }
 
     public static EventSelection Create(ConditionField field) => field.Name == "count_cart"
         ? new(Event: null) { Filters = [Clause.Create(ConditionField.Filters[0])] }
@@ -33,11 +37,20 @@ public sealed record EventSelection(string? Event)
         return new EventSelection(texts.FirstOrDefault())
         {
             Window = TimeWindow.Read(isFollowing ? null : texts.ElementAtOrDefault(1)),
-            Same = isFollowing && texts is [_, "product" or "group"] ? texts[1] : "",
+            Same = isFollowing && texts is [_, "product" or "group", ..] ? texts[1] : "",
             Filters = [.. parts.Select(part => Clause.Read(part, minorDigits, isFilter: true)).OfType<Clause>()],
-            NotSince = !isFollowing && parts is [.., Inversion { Operand: Call { Function: FollowedBy } later }]
-                ? Read(later.Arguments, minorDigits, isFollowing: true)
-                : null,
+            NotSince = isFollowing ? null : parts switch
+            {
+                [.., Inversion { Operand: Call { Function: FollowedBy } later }] =>
+                    Read(later.Arguments, minorDigits, isFollowing: true),
+                [.., Inversion { Operand: Call { Function: HasEvent } other }] =>
+                    Read(other.Arguments, minorDigits, isFollowing: true) with
+                    {
+                        MayPrecede = true,
+                        Window = TimeWindow.Read(other.Arguments.OfType<TextLiteral>().Skip(1).LastOrDefault()?.Value),
+                    },
+                _ => null,
+            },
         };
     }
 
@@ -47,7 +60,8 @@ public sealed record EventSelection(string? Event)
         var filters = Filters.Select(filter => filter.Write(minorDigits)).ToList();
         if (NotSince is not null)
         {
-            filters.Add(NotSince.Write(minorDigits) is { } later ? $"not {FollowedBy}({later})" : null);
+            var function = NotSince.MayPrecede ? HasEvent : FollowedBy;
+            filters.Add(NotSince.Write(minorDigits) is { } later ? $"not {function}({later})" : null);
         }
 
         if (Event?.Trim() is "" || filters.Contains(null) || Window.Write() is not { } window)
@@ -63,5 +77,5 @@ public sealed record EventSelection(string? Event)
         + (Same is "" ? "" : $" of the same {(Same == "group" ? "product" : "variant")}")
         + (Filters.IsEmpty ? "" : $" ({string.Join(", ", Filters.Select(filter => filter.Describe(format)))})")
         + Window.Describe()
-        + (NotSince is null ? "" : $" with no later {NotSince.Describe(format)}");
+        + (NotSince is null ? "" : $" with no {(NotSince.MayPrecede ? "" : "later ")}{NotSince.Describe(format)}");
 }

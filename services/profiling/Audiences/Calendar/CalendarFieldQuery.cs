@@ -1,4 +1,3 @@
-using Ecom.Profiling.Replenishment;
 using Ecom.Rules.Checking;
 
 namespace Ecom.Profiling.Audiences.Calendar;
@@ -16,7 +15,7 @@ internal static class CalendarFieldQuery
             select lower(label) from unnest(categories || category_paths || brand) as label)
         """;
 
-    private const string Today = "(select (@clock at time zone @zone)::date)";
+    public const string Today = "(select (@clock at time zone @zone)::date)";
     private const string Year = "(select date_part('year', @clock at time zone @zone))";
 
     private const string UntilBirthday =
@@ -44,21 +43,25 @@ internal static class CalendarFieldQuery
         ForReplenishment(products: null),
     ];
 
+    /// <summary>Returns the table and filter of current replenishments, of all products or of the named ones.</summary>
+    public static string GetReplenishments(string? parameter) => $"replenishments where expires_on >= {Today}"
+        + (parameter is null ? "" : $" and (product_id = {{0}} or product_id in ({NamedProducts}))")
+            .Replace("{0}", parameter, StringComparison.Ordinal);
+
     /// <param name="products">A product, variant group, category or brand, or null for all products.</param>
     public static CustomerField ForReplenishment(string? products)
     {
-        var rows = $"replenishments where expires_on >= {Today}"
-            + (products is null ? "" : $" and (product_id = {{0}} or product_id in ({NamedProducts}))");
+        var rows = GetReplenishments(products is null ? null : "{0}");
         return new CustomerField
         {
             Name = products is null ? Replenishment : new Measure(Replenishment, products).Feature,
-            Text = "days until they need a product again, below 0 if it is overdue; "
+            Text = "days until a product is due to be bought again, below 0 after that; "
                 + "an argument limits it to a product, group, category or brand",
             Form = FieldForm.Number,
             Sql = $"(select min(due_on) - {Today} from {rows} and customer_id = p.customer_id)",
             SetSql = $"select customer_id, min(due_on) - {Today} as value from {rows} group by customer_id",
             Argument = products,
-            Min = -ReplenishmentStore.MaxOverdueDays,
+            Min = double.NegativeInfinity,
         };
     }
 }

@@ -11,7 +11,35 @@ internal sealed record AudienceTemplate(string Id, string Name, string Descripti
 {
     private const string Order = "\"Order Completed\"";
 
+    /// <summary>The data that the template needs and the shop has not sent, or null if it can be used.</summary>
+    public string? MissingData { get; init; }
+
+    // Without its data, any other template is merely empty. That for opens would have everybody, so it is left out.
     public static AudienceTemplate[] List(TemplateValues shop) =>
+    [
+        .. ListStandard(shop).Select(template => template with { MissingData = template.FindMissingData(shop) }),
+        .. shop.HasRecentOpens ? [ForOpens(shop)] : Array.Empty<AudienceTemplate>(),
+    ];
+
+    private string? FindMissingData(TemplateValues shop) => Id switch
+    {
+        "abandoned-cart" when !shop.HasCarts => "the event Product Added",
+        "abandoned-checkout" when !shop.HasCheckouts => "the event Checkout Started",
+        "viewed-not-bought" when !shop.HasViews => "the event Product Viewed",
+        "birthday" when !shop.HasBirthdays => "the trait birthday and the setting Store birthdays",
+        "registered-without-order" when !shop.HasRegistrations => "the trait createdAt",
+        "category-fans" when shop.Category is null => "orders of products that have a category",
+        _ => null,
+    };
+
+    private static AudienceTemplate ForOpens(TemplateValues shop) => new(
+        "no-email-opened",
+        "No e-mail opened",
+        "Subscribed at least 90 days ago, and has opened no e-mail for 90 days."
+            + (shop.HasOlderOpens ? "" : " Ecom has fewer than 90 days of opens, so it may include active readers."),
+        "days_since_consent >= 90 and count_events(\"Email Opened\", \"90d\") == 0");
+
+    private static AudienceTemplate[] ListStandard(TemplateValues shop) =>
     [
         new("abandoned-cart", "Abandoned cart",
             "Left items in the cart between an hour and a week ago.",
@@ -20,15 +48,15 @@ internal sealed record AudienceTemplate(string Id, string Name, string Descripti
             "Last started a checkout between an hour and a week ago, and has not ordered since.",
             $"minutes_since(\"Checkout Started\", \"7d\", not followed_by({Order})) >= 60"),
         new("viewed-not-bought", "Viewed but not bought",
-            "Viewed a product between an hour and a week ago, and has not bought it since.",
-            $"count_events(\"Product Viewed\", \"7d..1h\", not followed_by({Order}, \"group\")) >= 1"),
+            "Viewed a product between an hour and a week ago, and has not bought it in the last 90 days.",
+            $"count_events(\"Product Viewed\", \"7d..1h\", not has_event({Order}, \"group\", \"90d\")) >= 1"),
         new("cross-sell", "Bought X but not Y",
-            "Bought one product and never another. Choose both.",
-            $"count_events({Order}, product == {Quote(shop.Product ?? "X")}) >= 1"
-                + $" and count_events({Order}, product == {Quote(shop.OtherProduct ?? "Y")}) == 0"),
+            "Bought and kept one product, and never bought another, in any variant. Choose both.",
+            $"count_events({Order}, group == {Quote(shop.Group ?? "X")} and kept >= 1) >= 1"
+                + $" and count_events({Order}, group == {Quote(shop.OtherGroup ?? "Y")}) == 0"),
         new("replenishment", "Replenishment due",
-            "Needs a regularly bought product again within a week, or is overdue.",
-            "days_until_replenishment <= 7"),
+            "Is running out of a regularly bought product, or has run out.",
+            "days_until_replenishment <= 0"),
         new("birthday", "Birthday", "Has a birthday today or in the next 7 days.", "days_until_birthday <= 7"),
         new("win-back", "Win-back",
             "Ordered at least twice, but not for 60 days.",
@@ -52,19 +80,41 @@ internal sealed record AudienceTemplate(string Id, string Name, string Descripti
             "Ordered at least twice, with a discount on half of the orders or more.",
             "orders >= 2 and discount_share >= 0.5"),
         new("category-fans", "Fans of a category",
-            "Ordered from a category at least twice in the last year. Choose the category.",
-            $"count_events({Order}, \"365d\", category == {Quote(shop.Category ?? "X")}) >= 2"),
-        new("no-email-opened", "No e-mail opened",
-            "Has opened no e-mail for 90 days. It needs the event Email Opened.",
-            "count_events(\"Email Opened\", \"90d\") == 0"),
+            "Bought and kept products of a category at least twice in the last year. Choose the category.",
+            $"count_events({Order}, \"365d\", category == {Quote(shop.Category ?? "X")} and kept >= 1) >= 2"),
     ];
 
     private static string Quote(string text) => ExpressionText.Write(new TextLiteral(text));
 }
 
 /// <summary>The shop's own values for the templates. Each is null until the shop has the data.</summary>
-/// <param name="Product">The best seller of recent orders.</param>
-/// <param name="OtherProduct">The product in second place.</param>
-/// <param name="Category">The category with the most lines in recent orders.</param>
-/// <param name="HighSpend">The spend that a fifth of buyers reach, in minor units.</param>
-internal sealed record TemplateValues(string? Product, string? OtherProduct, string? Category, long? HighSpend);
+internal sealed record TemplateValues
+{
+    /// <summary>The best-selling variant group of recent orders.</summary>
+    public string? Group { get; init; }
+
+    /// <summary>The group in second place.</summary>
+    public string? OtherGroup { get; init; }
+
+    /// <summary>The category with the most lines in recent orders.</summary>
+    public string? Category { get; init; }
+
+    /// <summary>The spend that a fifth of buyers reach, in minor units.</summary>
+    public long? HighSpend { get; init; }
+
+    public bool HasCarts { get; init; }
+
+    public bool HasCheckouts { get; init; }
+
+    public bool HasViews { get; init; }
+
+    public bool HasBirthdays { get; init; }
+
+    public bool HasRegistrations { get; init; }
+
+    /// <summary>Whether an e-mail was opened in the last 90 days.</summary>
+    public bool HasRecentOpens { get; init; }
+
+    /// <summary>Whether one was opened before that.</summary>
+    public bool HasOlderOpens { get; init; }
+}

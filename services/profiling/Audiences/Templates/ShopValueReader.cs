@@ -2,6 +2,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Features;
 using Ecom.Profiling.Audiences.Calendar;
 using Ecom.Profiling.Audiences.References;
+using Ecom.Profiling.Events;
 using Ecom.Rules.Checking;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
@@ -10,7 +11,7 @@ using Npgsql;
 namespace Ecom.Profiling.Audiences.Templates;
 
 /// <summary>Reads which values the shop has, for templates, suggestions and warnings about missing data.</summary>
-internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop)
+internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
     private static readonly string[] _events =
     [
@@ -22,12 +23,13 @@ internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop)
 
     private static readonly Dictionary<string, string> _sources = new()
     {
-        ["event"] = """
+        ["event"] = $"""
             with recursive names (name) as (
                 select min(name) from custom_events
                 union all
                 select (select min(name) from custom_events where name > names.name) from names where name is not null)
             (select name, null from names limit 10000) union all select unnest(@events), null
+            union all (select name collate "default", null from ({EventStore.Names}) stored limit 10000)
             """,
         ["category"] = "select unnest(categories), null from products",
         ["brand"] = "select brand, null from products",
@@ -41,25 +43,36 @@ internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop)
 
     public Task<TemplateValues> ReadAsync(CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Named = "from events where name collate \"C\" =";
+        const string Sql = $"""
             with sold as (
-                select product_id, categories[cardinality(categories)] as category, count(*) as lines
+                select coalesce(group_id, product_id) as group_id, categories[cardinality(categories)] as category,
+                    count(*) as lines
                 from (select products from orders order by placed_at desc limit 2000) recent
                 cross join unnest(recent.products) as product_id left join products using (product_id)
                 where is_charge is not true group by 1, 2
             )
-            select (select product_id from sold order by lines desc, 1 limit 1) as product,
-                   (select product_id from sold order by lines desc, 1 limit 1 offset 1) as other_product,
+            select (select group_id from sold group by 1 order by sum(lines) desc, 1 limit 1) as "group",
+                   (select group_id from sold group by 1 order by sum(lines) desc, 1 limit 1 offset 1) as other_group,
                    (select category from sold where category is not null
                     group by 1 order by sum(lines) desc, 1 limit 1) as category,
                    (select percentile_disc(0.8) within group (order by spent - refunded)
                     from profiles tablesample system ((
                         select least(100, 5e6 / greatest(1, reltuples))
                         from pg_class where oid = 'profiles'::regclass)) repeatable (1)
-                    where orders > 0) as high_spend
+                    where orders > 0) as high_spend,
+                   coalesce((select max(at) {Named} '{Cart.Added}'), (select max(updated_at) from carts))
+                       is not null as has_carts,
+                   (select max(at) {Named} 'Checkout Started') is not null as has_checkouts,
+                   (select max(at) {Named} 'Product Viewed') is not null as has_views,
+                   exists (select from birthdays) as has_birthdays,
+                   exists (select from customers where registered_at is not null) as has_registrations,
+                   (select max(at) >= @since {Named} 'Email Opened') is true as has_recent_opens,
+                   (select min(at) < @since {Named} 'Email Opened') is true as has_older_opens
             """;
 
-        return database.QuerySingleAsync<TemplateValues>(Sql, null, cancellation);
+        var since = clock.GetUtcNow().AddDays(-90);
+        return database.QuerySingleAsync<TemplateValues>(Sql, new { since }, cancellation);
     }
 
     /// <summary>Returns the values of some of <see cref="Kinds"/> that contain a text, with groups last.</summary>

@@ -7,7 +7,7 @@ internal sealed record ContactState(
     string ContactId, string CustomerId, bool IsSent, int Attempts, ContactValues? Confirmed, ContactValues? Wanted)
 {
     public bool IsOutdated => Attempts == 0 && Confirmed is not null
-        && (Wanted is null || Wanted.PredictionsDiffer(Confirmed)
+        && (Wanted is null || Wanted.PredictionsDiffer(Confirmed) || Wanted.ListMatchedChanges(Confirmed).Any()
             || (Wanted.ProductCount, Wanted.Orders) != (Confirmed.ProductCount, Confirmed.Orders));
 
     /// <summary>Returns the properties that have changed.</summary>
@@ -21,8 +21,9 @@ internal sealed record ContactState(
             : ContactValues.None);
         var wanted = Wanted ?? ContactValues.None;
         var sendsPredictions = isUnknown || wanted.PredictionsDiffer(before);
-        var after = sendsPredictions ? wanted : before;
+        var after = sendsPredictions ? wanted : before with { MatchedProducts = wanted.MatchedProducts };
         IEnumerable<(string Name, object? Value)> properties = sendsPredictions ? wanted.ListPredictions() : [];
+        properties = properties.Concat(wanted.ListMatchedChanges(isUnknown ? null : before));
         products = wanted.ProductCount == 0 ? [] : products;
 
         // Without a number of orders, the next scan asks for the products again.

@@ -1,5 +1,8 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
+using Ecom.Contracts.Profiles;
+using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Profiles;
 
 namespace Ecom.Profiling.Destinations.Sync;
@@ -36,6 +39,34 @@ internal sealed record ContactValues
 
     /// <summary>A hash of the recommended products.</summary>
     public string? ProductsHash { get; init; }
+
+    /// <summary>The properties that describe the matched products, without the empty ones.</summary>
+    public Dictionary<string, string> MatchedProducts { get; init; } = [];
+
+    /// <summary>Returns the properties of matched products, given those of each list, the last joined first.</summary>
+    /// <remarks>They are named by their reason, so that a cart and a due product do not replace each other.</remarks>
+    public static IEnumerable<(string Name, string? Value)> ListMatched(MatchedProduct[][] lists, int minorDigits) =>
+        from reason in ProductSource.Reasons
+        let products = lists.Select(list => Array.FindAll(list, product => product.Reason == reason))
+            .FirstOrDefault(list => list.Length > 0, [])
+        from number in Enumerable.Range(1, ProductSource.Slots)
+        let product = products.ElementAtOrDefault(number - 1)
+        from property in new (string Name, string? Value)[]
+        {
+            ("id", product?.ProductId), ("name", product?.Name), ("url", product?.Url),
+            ("price", MailingProduct.Format(product?.Price, minorDigits)), ("image_url", product?.ImageUrl),
+            ("quantity", product?.Quantity?.ToString(CultureInfo.InvariantCulture)),
+        }
+        where property.Name != "quantity" || reason == ProductSource.CartReason
+        select ($"ecom_{reason}_{number}_{property.Name}", property.Value);
+
+    /// <summary>Returns the properties of matched products that have changed, or all if that is unknown.</summary>
+    public IEnumerable<(string Name, object? Value)> ListMatchedChanges(ContactValues? sent) =>
+        from name in sent?.MatchedProducts.Keys.Union(MatchedProducts.Keys)
+            ?? ListMatched([], minorDigits: 0).Select(property => property.Name)
+        let value = MatchedProducts.GetValueOrDefault(name)
+        where sent is null || value != sent.MatchedProducts.GetValueOrDefault(name)
+        select (name, (object?)value);
 
     /// <summary>Returns a hash that ignores the recommendation id, which is new in each response.</summary>
     public static string? Hash(MailingProduct[] products) => products is [] ? null : Convert.ToHexStringLower(

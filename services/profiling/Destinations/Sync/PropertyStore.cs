@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Ecom.Contracts.Profiles;
+using Ecom.Profiling.Audiences;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -6,7 +8,8 @@ using Npgsql;
 namespace Ecom.Profiling.Destinations.Sync;
 
 /// <summary>Stores which predictions and products each contact has, and reads those that it should have.</summary>
-internal sealed class PropertyStore(NpgsqlDataSource database, Shop shop, DestinationOptions options)
+internal sealed class PropertyStore(
+    NpgsqlDataSource database, AudienceMemberStore audiences, Shop shop, DestinationOptions options)
 {
     public const int ScanSize = 1_000;
 
@@ -103,8 +106,9 @@ internal sealed class PropertyStore(NpgsqlDataSource database, Shop shop, Destin
         var rows = await database
             .QueryAsync<(string Contact, string Customer, bool IsSent, int Attempts, string? Has, string? Wants)>(
                 Sql, values, cancellation);
-        return rows.ConvertAll(row =>
+        var states = rows.ConvertAll(row =>
             new ContactState(row.Contact, row.Customer, row.IsSent, row.Attempts, Parse(row.Has), Parse(row.Wants)));
+        return await AddMatchedAsync(destination.DestinationId, states, isScan, cancellation);
 
         static ContactValues? Parse(string? json) =>
             json is null ? null : JsonSerializer.Deserialize<ContactValues>(json, JsonSerializerOptions.Web);
@@ -181,5 +185,43 @@ internal sealed class PropertyStore(NpgsqlDataSource database, Shop shop, Destin
             """;
 
         return database.ExecuteAsync(Sql, new { id, jobId }, cancellation);
+    }
+
+    // Adds the products that make the contacts members of the destination's lists.
+    private async Task<List<ContactState>> AddMatchedAsync(
+        Guid id, List<ContactState> states, bool isScan, CancellationToken cancellation)
+    {
+        const string Syncs =
+            $"select sync_id, {ListReader.AudienceId} from destination_syncs where destination_id = @id order by 1";
+        const string Members = $"""
+            select m.customer_id, entered_at
+            from destination_syncs s, unnest(@customers) as m (customer_id), lateral (
+                select entered_at from list_members where list_id = s.list_id and customer_id = m.customer_id offset 0
+            ) member
+            where s.sync_id = @syncId and not s.is_deleting and (@isScan or ({MemberStore.MayBeSent}))
+            """;
+
+        string[] customers = [.. states.Where(one => one.Wanted is not null).Select(one => one.CustomerId).Distinct()];
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var reader = await audiences.OpenProductsAsync(connection, cancellation);
+        var syncs = await connection.QueryAsync<(Guid SyncId, Guid AudienceId)>(Syncs, new { id }, cancellation);
+        var found = new List<(string Customer, DateTime EnteredAt, MatchedProduct[] Products)>();
+        foreach (var (syncId, audienceId) in syncs.Where(sync => reader.HasProducts(sync.AudienceId)))
+        {
+            var entered = (await connection.QueryAsync<(string, DateTime)>(
+                Members, new { syncId, customers, isScan }, cancellation)).ToDictionary();
+            var products = await reader.ReadAsync(audienceId, [.. entered.Keys], cancellation);
+            found.AddRange(products.Select(own => (own.Key, entered[own.Key], own.Value)));
+        }
+
+        var lists = found.OrderByDescending(one => one.EnteredAt).ToLookup(one => one.Customer, one => one.Products);
+        return states.ConvertAll(state => state.Wanted is null || !lists.Contains(state.CustomerId) ? state : state with
+        {
+            Wanted = state.Wanted with
+            {
+                MatchedProducts = ContactValues.ListMatched([.. lists[state.CustomerId]], shop.MinorDigits)
+                    .Where(one => one.Value is not null).ToDictionary(one => one.Name, one => one.Value!),
+            },
+        });
     }
 }

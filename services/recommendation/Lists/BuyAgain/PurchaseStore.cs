@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Repurchase;
 using Ecom.Contracts.Orders;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ecom.Algorithms.Repurchase;
 using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Products;
 
@@ -8,8 +9,6 @@ namespace Ecom.Recommendation.Lists.BuyAgain;
 internal sealed class RepurchaseIntervals(PurchaseStore store, Catalogue catalogue, ILogger<RepurchaseIntervals> logger)
     : PollingCache("repurchase intervals", TimeSpan.FromSeconds(5), logger)
 {
-    private const int MaxOrders = 50_000;
-    private const int MaxLines = 200_000;
     private const int BatchSize = 200;
 
     // A small shop is read every few seconds, and the largest sample every seven minutes.
@@ -26,8 +25,8 @@ internal sealed class RepurchaseIntervals(PurchaseStore store, Catalogue catalog
     public async Task<int> EstimateAsync(CancellationToken cancellation)
     {
         var (counts, lines) = (new Dictionary<Product, RepurchaseCounts>(), 0);
-        var buyers = await store.ReadBuyersAsync(MaxOrders, cancellation);
-        foreach (var batch in buyers.Chunk(BatchSize).TakeWhile(_ => lines < MaxLines))
+        var buyers = await store.ReadBuyersAsync(RepurchaseCounts.MaxOrders, cancellation);
+        foreach (var batch in buyers.Chunk(BatchSize).TakeWhile(_ => lines < RepurchaseCounts.MaxLines))
         {
             foreach (var purchases in (await store.ReadAsync(batch, cancellation))
                 .SelectMany(buyer => buyer.GroupBy(one => catalogue.Intern(one.ProductId).Group)))

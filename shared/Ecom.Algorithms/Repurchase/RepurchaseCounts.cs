@@ -1,10 +1,16 @@
-namespace Ecom.Recommendation.Lists.BuyAgain;
+namespace Ecom.Algorithms.Repurchase;
 
 /// <summary>Finds out from a product's buyers whether it gets used up, and how quickly.</summary>
-internal sealed class RepurchaseCounts
+public sealed class RepurchaseCounts
 {
     /// <summary>Stands for the interval of a product that evidently has none.</summary>
     public const double Durable = -1;
+
+    /// <summary>The number of newest orders whose buyers are sampled.</summary>
+    public const int MaxOrders = 50_000;
+
+    /// <summary>The number of order lines at which the sample ends.</summary>
+    public const int MaxLines = 200_000;
 
     private const int MinRepeatBuyers = 3;
 
@@ -22,6 +28,7 @@ internal sealed class RepurchaseCounts
     private int _buyers;
     private int _repeatBuyers;
 
+    /// <summary>Counts the purchases of one buyer.</summary>
     public void Add(PurchaseSeries buyer)
     {
         _buyers++;

@@ -1,12 +1,10 @@
-using Ecom.Recommendation.Products;
-
-namespace Ecom.Recommendation.Lists.BuyAgain;
+namespace Ecom.Algorithms.Repurchase;
 
 /// <summary>The units of a product that a visitor bought on a day (counted from 1970) and kept.</summary>
-internal readonly record struct Purchase(string ProductId, int Day, long Units);
+public readonly record struct Purchase(string ProductId, int Day, long Units);
 
 /// <summary>One visitor's purchases of one product in any of its variants.</summary>
-internal sealed class PurchaseSeries
+public sealed class PurchaseSeries
 {
     // An order on the next day adds to the previous one.
     private const int MinGapDays = 2;
@@ -48,6 +46,11 @@ internal sealed class PurchaseSeries
     /// <summary>The days between the purchases, oldest first.</summary>
     public double[] Gaps { get; }
 
+    /// <summary>The variant to offer. A single purchase of another one does not replace it.</summary>
+    public string UsualVariant => _purchases is [.., var first, var second, _] && first.ProductId == second.ProductId
+        ? first.ProductId
+        : _purchases[^1].ProductId;
+
     /// <summary>Returns the lower median, because a skipped purchase makes an interval too long.</summary>
     public static double GetMedian(IEnumerable<double> values)
     {
@@ -62,16 +65,13 @@ internal sealed class PurchaseSeries
         return (double)values.Count(value => value <= median * tolerance && value >= median / tolerance) / values.Count;
     }
 
+    /// <summary>Returns when the product was last bought, and how long that lasts.</summary>
     public Habit ToHabit()
     {
-        // A single purchase of another variant does not replace the usual one.
         var last = _purchases[^1];
-        var hash = IdHash.Compute(_purchases is [.., var first, var second, _] && first.ProductId == second.ProductId
-            ? first.ProductId
-            : last.ProductId);
         if (Gaps is [])
         {
-            return new Habit(hash, last.Day, 0, 0);
+            return new Habit(last.Day, 0, 0);
         }
 
         // More units last longer, unless the customer keeps to a schedule whatever they buy.
@@ -84,6 +84,6 @@ internal sealed class PurchaseSeries
         }
 
         var weight = regularity > 0.5 ? Gaps.Length * Gaps.Length : Gaps.Length;
-        return new Habit(hash, last.Day, (int)Math.Clamp(Math.Round(days), MinGapDays, Habit.MaxDays), weight);
+        return new Habit(last.Day, (int)Math.Clamp(Math.Round(days), MinGapDays, Habit.MaxDays), weight);
     }
 }
