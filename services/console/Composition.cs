@@ -1,5 +1,6 @@
 using Ecom.Console.Api;
 using Ecom.Console.Components;
+using Ecom.Console.Customers;
 using Ecom.Console.Demo;
 using Ecom.Console.Health;
 using Ecom.Console.Keys;
@@ -101,7 +102,7 @@ internal static class Composition
             .ConfigurePrimaryHttpMessageHandler(
                 () => new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(5), UseCookies = false });
         builder.Services.AddScoped<ServiceApi>();
-        builder.Services.AddScoped<ProductNames>();
+        builder.Services.AddScoped<ProductNames>().AddScoped<CustomerContacts>();
         builder.Services.AddScoped<Downloads>();
         builder.Services.AddScoped<Toasts>();
         builder.Services.AddSingleton<Format>();

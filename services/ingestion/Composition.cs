@@ -70,13 +70,13 @@ internal static class Composition
         services.AddSingleton<LogReader>().AddSingleton<LogCoverageReader>();
         services.AddSingleton<RecentEventReader>();
         services.AddPrivacy();
-        services.AddSingleton<CustomerSearchReader>();
+        services.AddSingleton<CustomerSearchReader>().AddSingleton<ContactStore>();
         services.AddSingleton<CustomerKeyStore>().AddSingleton<EventCustomerStore>();
         services.AddSingleton<MergeStore>().AddSingleton<PendingMatchStore>().AddHostedService<MatchJob>();
         services.AddSingleton<ConsentStore>().AddSingleton<AddressHolderReader>();
         services.AddSingleton<SharedBrowserStore>();
         services.AddHostedService<SharedBrowserJob>();
-        services.AddSingleton<EventGroupWriter>();
+        services.AddSingleton<EventKeyStore>().AddSingleton<EventGroupWriter>();
         services.AddHosted<EventWriter>();
         services.AddHostedService<WaitingEventJob>();
         services.AddConnectors();
@@ -84,6 +84,7 @@ internal static class Composition
         services.AddHostedService<ConsentRepairJob>();
         services.AddSingleton<RetentionStore>();
         services.AddHosted<RetentionJob>();
+        services.AddSingleton<EarlierGuestStore>().AddHostedService<EarlierDataJob>();
         builder.AddIntake();
         services.AddRestores();
         services.AddImports();
@@ -110,6 +111,7 @@ internal static class Composition
         app.MapCustomers();
         app.MapContacts();
         app.MapIdentity();
+        app.MapAdminLinks();
         app.MapPrivacy();
         app.MapPrivacyRequests();
         app.Services.GetRequiredService<PersonEndpoints>().Map(app);
@@ -145,7 +147,8 @@ internal static class Composition
             provider.GetRequiredService<EventVocabulary>(),
             provider.GetRequiredService<PersonalData>(),
             GetOptions(provider).MaxEventBytes,
-            GetOptions(provider).MaxDepth));
+            GetOptions(provider).MaxDepth,
+            provider.GetRequiredService<Shop>()));
         services.AddSingleton(provider => new ProductReader(
             provider.GetRequiredService<MoneyConverter>(),
             provider.GetRequiredService<PersonalData>(),
@@ -162,7 +165,7 @@ internal static class Composition
         services.AddSingleton<ConnectorStore>().AddSingleton<ConnectorEndpoints>().AddSingleton<WebhookReceiver>();
         services.AddSingleton<DeliveryStore>().AddSingleton<DeliveryLogStore>().AddSingleton<DeliveryMapping>();
         services.AddSingleton<VendorClient>().AddHosted<DeliveryJob>().AddHosted<PullJob>();
-        services.AddSingleton<ComparisonStore>().AddSingleton<ComparisonSteps>();
+        services.AddSingleton<ComparisonStore>().AddSingleton<ComparisonSteps>().AddSingleton<AdminLinkReader>();
         services.AddSingleton<CheckoutLinkStore>().AddHostedService<CheckoutLinkJob>();
     }
 

@@ -86,7 +86,14 @@ public sealed record PrivacyRequest(
 /// <param name="Name">The name of the service or destination.</param>
 /// <param name="ConfirmedAt">When it finished; null if it has not.</param>
 /// <param name="Error">Why it has not finished.</param>
-public sealed record PrivacyConfirmation(string Name, DateTimeOffset? ConfirmedAt, string? Error);
+public sealed record PrivacyConfirmation(string Name, DateTimeOffset? ConfirmedAt, string? Error)
+{
+    /// <summary>The number of contacts that a mail tool has deleted.</summary>
+    public int? DeletedContacts { get; init; }
+
+    /// <summary>The number of contacts that were kept, because they have the person's id but another address.</summary>
+    public int? KeptContacts { get; init; }
+}
 
 /// <summary>Evidence of fraud that is kept in spite of an erasure.</summary>
 /// <param name="Until">When the evidence is deleted.</param>

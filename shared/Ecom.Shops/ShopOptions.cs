@@ -14,6 +14,7 @@ public sealed partial class ShopOptions
 
     private const int MaxNameLength = 100;
     private const int MaxEvents = 20;
+    private const int MaxUrlLength = 500;
 
     /// <summary>
     /// A JSON file with the same settings, whose changes ingestion stores within two seconds. Values in the
@@ -57,6 +58,15 @@ public sealed partial class ShopOptions
     /// </summary>
     public bool? StoreBirthdays { get; init; }
 
+    /// <summary>Whether names, addresses and phone numbers are stored. False also deletes them.</summary>
+    public bool? StoreContacts { get; init; }
+
+    /// <summary>The address of an order in the shop's admin pages, with {id} for its number.</summary>
+    public string? OrderUrl { get; init; }
+
+    /// <summary>The address of a customer in the shop's admin pages, with {id} for their id.</summary>
+    public string? CustomerUrl { get; init; }
+
     /// <summary>Whether the catalogue's prices include tax. By default, this is inferred from orders.</summary>
     public bool? PricesIncludeTax { get; init; }
 
@@ -98,11 +108,17 @@ public sealed partial class ShopOptions
             yield return (nameof(TaxRate), "Write a share below 1, such as 0.19, and say whether prices include tax.");
         }
 
-        foreach (var problem in ValidateLists())
+        foreach (var problem in ValidateLists().Concat(ValidateLinks()))
         {
             yield return problem;
         }
     }
+
+    private IEnumerable<(string Field, string Problem)> ValidateLinks() =>
+        from link in new[] { (Field: nameof(OrderUrl), Url: OrderUrl), (Field: nameof(CustomerUrl), Url: CustomerUrl) }
+        where link.Url is { Length: > 0 } url && (url.Length > MaxUrlLength || !LinkTemplate().IsMatch(url))
+        select (link.Field, $"Write an address of up to {MaxUrlLength} characters that starts with https:// or http:// "
+            + "and has {id} after the host, such as https://shop.example/admin/{id}.");
 
     private IEnumerable<(string Field, string Problem)> ValidateLists()
     {
@@ -127,6 +143,9 @@ public sealed partial class ShopOptions
                 + "much of the base currency one unit is worth.");
         }
     }
+
+    [GeneratedRegex(@"^https?://[^\s/?#@{}\\]+[/?#][^\s{}\p{C}]*\{id\}[^\s{}\p{C}]*\z")]
+    private static partial Regex LinkTemplate();
 
     [GeneratedRegex(@"^[a-z]{2,3}(-[A-Z][a-z]{3})?(-([A-Z]{2}|[0-9]{3}))?\z")]
     private static partial Regex Language();

@@ -25,7 +25,8 @@ internal static class ShopCommand
             """)
         {
             ShopCommandOptions.Languages, ShopCommandOptions.Rates, ShopCommandOptions.Events,
-            ShopCommandOptions.Birthdays, ShopCommandOptions.TaxIncluded, ShopCommandOptions.TaxRate, _json,
+            ShopCommandOptions.Birthdays, ShopCommandOptions.Contacts,
+            ShopCommandOptions.TaxIncluded, ShopCommandOptions.TaxRate, _json,
         };
         foreach (var (option, _, _) in ShopCommandOptions.Texts)
         {
@@ -75,6 +76,7 @@ internal static class ShopCommand
         table.AddRow("counted events", Markup.Escape(Joined(shop["events"]!, name => $"{name}")));
         table.AddRow("prices include tax", $"{shop["pricesIncludeTax"] ?? "not set"}");
         table.AddRow("tax rate", $"{shop["taxRate"] ?? "not set"}");
+        table.AddRow("stores contact details", (bool?)shop["storeContacts"] is true ? "yes" : "no");
         table.AddRow("stores birthdays", (bool?)shop["storeBirthdays"] is true ? "yes" : "no");
         AnsiConsole.Write(table);
     }

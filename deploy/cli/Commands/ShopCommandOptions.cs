@@ -37,6 +37,11 @@ internal static class ShopCommandOptions
         AllowMultipleArgumentsPerToken = true,
     };
 
+    public static Option<bool?> Contacts { get; } = new("--store-contacts")
+    {
+        Description = "Stores names, addresses and phone numbers, encrypted. With false, they are deleted.",
+    };
+
     public static Option<bool?> Birthdays { get; } = new("--store-birthdays")
     {
         Description = "Stores the day and month of birth for audiences. With false, they are deleted from profiles.",
@@ -74,7 +79,7 @@ internal static class ShopCommandOptions
         (string Field, JsonNode? Value)[] values =
         [
             ("storeBirthdays", parsed.GetValue(Birthdays)), ("pricesIncludeTax", parsed.GetValue(TaxIncluded)),
-            ("taxRate", parsed.GetValue(TaxRate)),
+            ("taxRate", parsed.GetValue(TaxRate)), ("storeContacts", parsed.GetValue(Contacts)),
         ];
         foreach (var (field, value) in values.Where(one => one.Value is not null))
         {

@@ -12,6 +12,7 @@ internal static class DemoSettings
         {
             shop["name"] = "Demo Shop";
             shop["pricesIncludeTax"] ??= isSimulated ? true : null;
+            shop["storeContacts"] ??= isSimulated ? true : null;
             await client.PutAsync("ingestion", "/v1/shop", shop, cancellation);
         }
     }

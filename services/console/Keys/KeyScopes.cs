@@ -13,6 +13,7 @@ internal static class KeyScopes
         [Scopes.Assess] = "Assess payments",
         [Scopes.View] = "Read reports and forecasts",
         [Scopes.Customers] = "Read customers' profiles",
+        [Scopes.Contacts] = "Read names and addresses",
         [Scopes.Fraud] = "Work on fraud cases and rules",
         [Scopes.Planning] = "Order stock and plan promotions",
         [Scopes.Marketing] = "Build and export audiences",

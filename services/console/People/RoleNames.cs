@@ -16,6 +16,7 @@ internal static class RoleNames
         Roles.Merchandiser => ("Merchandiser", "Controls recommendations and runs experiments."),
         Roles.Scientist => ("Data scientist", "Trains, promotes and rolls back models."),
         Roles.Ops => ("Operator", "Repairs the system, and exports and erases customers."),
+        Roles.Support => ("Customer support", "Sees and searches names, addresses and phone numbers."),
         Roles.Admin => ("Administrator", "Does everything, and manages people, keys and settings."),
         _ => (role, ""),
     };

@@ -32,4 +32,5 @@ public sealed record PrivacyRequest(
 }
 
 /// <summary>Whether a service or destination has done its part, or why it has not.</summary>
-public sealed record Confirmation(string Name, DateTimeOffset? ConfirmedAt, string? Error);
+public sealed record Confirmation(
+    string Name, DateTimeOffset? ConfirmedAt, string? Error, int? DeletedContacts, int? KeptContacts);

@@ -9,6 +9,7 @@ internal static class Access
 {
     public const string View = Scopes.View;
     public const string Customers = Scopes.Customers;
+    public const string Contacts = Scopes.Contacts;
     public const string Fraud = Scopes.Fraud;
     public const string Planning = Scopes.Planning;
     public const string Marketing = Scopes.Marketing;
@@ -23,6 +24,7 @@ internal static class Access
     {
         [View] = [Scopes.Read],
         [Customers] = [Scopes.Read],
+        [Contacts] = [],
         [Fraud] = [],
         [Planning] = [Scopes.Ops],
         [Marketing] = [Scopes.Ops],
@@ -36,7 +38,8 @@ internal static class Access
     public static bool Allows(ClaimsPrincipal user, string access) =>
         user.HasScope(access) || _broadScopes[access].Any(user.HasScope);
 
-    public static bool AllowsAnything(ClaimsPrincipal user) => _broadScopes.Keys.Any(access => Allows(user, access));
+    public static bool AllowsAnything(ClaimsPrincipal user) =>
+        _broadScopes.Keys.Any(access => access != Contacts && Allows(user, access));
 
     public static void AddPolicies(AuthorizationOptions options)
     {

@@ -13,4 +13,7 @@ public sealed record ShopDetails(
     string[] Events,
     bool? StoreBirthdays = null,
     bool? PricesIncludeTax = null,
-    double? TaxRate = null);
+    double? TaxRate = null,
+    bool? StoreContacts = null,
+    string? OrderUrl = null,
+    string? CustomerUrl = null);

@@ -1,5 +1,4 @@
 using Ecom.Contracts.Orders;
-using Ecom.Features;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Imports;
 using Ecom.Messaging;
@@ -14,5 +13,5 @@ internal sealed class OrderPlacedConsumer(FeatureWriter writer, ImportQueueStore
     public Task Consume(ConsumeContext<OrderPlaced> context) => context.Message.Backfill
         ? imports.AddAsync(
             InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
-        : writer.RecordAsync(context.Message.EventId, ShopEvents.From(context.Message), context.CancellationToken);
+        : writer.RecordAsync(context.Message.EventId, TrustedEvents.From(context.Message), context.CancellationToken);
 }

@@ -37,10 +37,10 @@ internal sealed record ImportStep(ImportedMessage Message, long AtMs)
             InteractionsRecorded seen => ShopEvents.From(seen).Where(IsCounted)
                 .Select(one => new ImportStep(message, one.AtMs) { Events = [one], IsSighting = true }),
             CustomEventsRecorded own => SingleStep(ShopEvents.From(own)),
-            OrderPlaced order => SingleStep(ShopEvents.From(order)),
-            OrderChanged change => SingleStep(ShopEvents.From(change)),
+            OrderPlaced order => SingleStep(TrustedEvents.From(order)),
+            OrderChanged change => SingleStep(TrustedEvents.From(change)),
             OrderRefunded refund => SingleStep(ShopEvents.From(refund)),
-            CustomerIdentified identified => SingleStep(ShopEvents.From(identified)),
+            CustomerIdentified identified => SingleStep(TrustedEvents.From(identified)),
             _ => throw new ArgumentException($"Unsupported message type {message.Type}.", nameof(content)),
         };
 

@@ -1,5 +1,4 @@
 using Ecom.Contracts.Customers;
-using Ecom.Features;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Imports;
 using Ecom.Messaging;
@@ -17,6 +16,6 @@ internal sealed class CustomerIdentifiedConsumer(FeatureWriter writer, ImportQue
         { MergedId: { } source } merge => merges.MergeAsync(source, merge.CustomerId, context.CancellationToken),
         { Backfill: true } past =>
             imports.AddAsync(InboxEntry.From(context, past.EventId), past, context.CancellationToken),
-        var live => writer.RecordAsync(live.EventId, ShopEvents.From(live), context.CancellationToken),
+        var live => writer.RecordAsync(live.EventId, TrustedEvents.From(live), context.CancellationToken),
     };
 }

@@ -58,6 +58,7 @@ internal sealed class ErasureStore(
         await PaymentDeletionStore.DeleteAsync(connection, payments, keys, names, cancellation);
         await LeaveRingAsync(connection, customerId, cancellation);
         await RemoveFromListsAsync(connection, ids, values, cancellation);
+        await DeleteDeviceCasesAsync(connection, unshared, cancellation);
         await DeleteCasesAsync(connection, customerId, keys, shared, cancellation);
         await online.RemoveAsync(
             [
@@ -140,6 +141,20 @@ internal sealed class ErasureStore(
             await ChangeLogStore.RecordAsync(
                 connection, ("list", list, null), (change, "erasure", clock.GetUtcNow().UtcDateTime), cancellation);
         }
+    }
+
+    private static Task<int> DeleteDeviceCasesAsync(
+        NpgsqlConnection connection, EntityKey[] unshared, CancellationToken cancellation)
+    {
+        const string Sql = """
+            delete from cases
+            where device_id = any(@devices) and customer_id is null
+                and not exists (select from alerts where alerts.case_id = cases.case_id);
+            update cases set device_id = null where device_id = any(@devices)
+            """;
+
+        string[] devices = [.. unshared.Where(entity => entity.Kind == EntityKind.Device).Select(entity => entity.Id)];
+        return connection.ExecuteAsync(Sql, new { devices }, cancellation);
     }
 
     // Deletes cases without alerts, with their notes and events. A case with other customers' alerts remains, without

@@ -45,6 +45,7 @@ internal sealed class OnlineErasureStore(OnlineFeatures online)
         await RemoveMembersAsync(payments, payment => personal.Select(payment.Text).OfType<string>(), cancellation);
         var unshared = await FindUnsharedAsync(connection, used, payments, cancellation);
         await online.RemoveAsync(unshared, cancellation);
+        await online.RemoveAsync(await FindOwnDomainsAsync(connection, payments, cancellation), cancellation);
         await RemoveMembersAsync(
             payments,
             payment => PaymentVector.GetEntities(payment).Where(unshared.Contains).Select(entity => entity.Id),
@@ -106,6 +107,23 @@ internal sealed class OnlineErasureStore(OnlineFeatures online)
             .SelectMany(id => personal[id]).ToArray();
         var states = await Task.WhenAll(candidates.Select(one => online.Active.ReadStoredAsync(one, cancellation)));
         return [.. candidates.Where((_, index) => !HasBuyers(states[index]))];
+    }
+
+    // A domain that nobody else has paid with may be the person's name.
+    private static async Task<EntityKey[]> FindOwnDomainsAsync(
+        NpgsqlConnection connection, ShopEvent[] payments, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select name from unnest(@domains) as name
+            where name is distinct from (
+                select texts ->> 'email_domain' from decisions
+                where texts ->> 'email_domain' >= name and payment_id <> all(@own) order by 1 limit 1)
+            """;
+
+        string[] domains = [.. payments.Select(payment => payment.EmailDomain).OfType<string>().Distinct()];
+        var own = Array.ConvertAll(payments, payment => payment.Reference);
+        var unshared = await connection.QueryAsync<string>(Sql, new { domains, own }, cancellation);
+        return [.. unshared.Select(domain => new EntityKey(EntityKind.EmailDomain, domain))];
     }
 
     private static bool HasBuyers(EntityState state) => state.Set.GetFeatures(state.Kind).Any(feature =>

@@ -130,16 +130,16 @@ internal sealed class StateRebuild(
                 return new(message.MessageId, ShopEvents.From(message.As<CustomEventsRecorded>()));
             case nameof(OrderPlaced):
                 var placed = message.As<OrderPlaced>();
-                return new(placed.EventId, ShopEvents.From(placed));
+                return new(placed.EventId, TrustedEvents.From(placed));
             case nameof(OrderChanged):
                 var changed = message.As<OrderChanged>();
-                return new(changed.EventId, ShopEvents.From(changed));
+                return new(changed.EventId, TrustedEvents.From(changed));
             case nameof(OrderRefunded):
                 var refunded = message.As<OrderRefunded>();
                 return new(refunded.EventId, ShopEvents.From(refunded));
             case nameof(CustomerIdentified):
                 var identified = message.As<CustomerIdentified>();
-                return new(identified.EventId, ShopEvents.From(identified));
+                return new(identified.EventId, TrustedEvents.From(identified));
             default:
                 return new(message.MessageId, []);
         }

@@ -47,10 +47,10 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
                     _payments[dispute.PaymentId], LabelStore.IsFraud(dispute), dispute.DisputedAt)]);
                 return null;
             case OrderPlaced order when _isPaid.GetValueOrDefault(order.OrderId, true):
-                Count(ShopEvents.From(order));
+                Count(TrustedEvents.From(order));
                 return null;
             case OrderChanged change:
-                Count(ShopEvents.From(change));
+                Count(TrustedEvents.From(change));
                 return null;
             case OrderRefunded refund:
                 Count(ShopEvents.From(refund));

@@ -1,5 +1,7 @@
 using Ecom.Contracts;
+using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
+using Ecom.Import.Customers;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.RawLog;
 using Ecom.Messaging;
@@ -74,7 +76,7 @@ internal sealed class ConsentStore(
 
     /// <summary>
     /// Combines the consents of two customers in the open transaction, and publishes their merge with the result. A
-    /// withdrawal by either of them wins, and takes the later time so that it wins in every service.
+    /// withdrawal by either account wins, and takes the later time so that it wins in every service.
     /// </summary>
     public async Task PublishMergeAsync(
         NpgsqlConnection connection,
@@ -83,6 +85,18 @@ internal sealed class ConsentStore(
         bool backfill,
         CancellationToken cancellation)
     {
+        // A guest and their account get the result that they would have had under one id. So does a missing
+        // subscription, which is no withdrawal.
+        const string Supersede = $"""
+            update consents c set granted = other.granted, source = other.source, at = c.at + interval '1 millisecond'
+            from consents other
+            where c.customer_id in (@Source, @Target) and other.customer_id in (@Source, @Target)
+                and other.customer_id <> c.customer_id and other.purpose = c.purpose and not c.granted
+                and case when c.source like '%{PersonFacts.NotSubscribed}'
+                    then not other.granted or other.at > c.at
+                        or other.source || '{PersonFacts.NotSubscribed}' <> c.source
+                    else @isGuest and other.granted and coalesce(other.earliest_at, other.at) > c.at end
+            """;
         const string Sql = $"""
             with moved as (delete from consents where customer_id = @Source returning *)
             insert into consents as c (customer_id, purpose, granted, at, source, earliest_at)
@@ -96,6 +110,8 @@ internal sealed class ConsentStore(
             select {Columns} from consents where customer_id = @Target order by purpose
             """;
 
+        var isGuest = DerivedIds.IsTyped(merge.Source);
+        await connection.ExecuteAsync(Supersede, new { merge.Source, merge.Target, isGuest }, cancellation);
         var rows = await connection.QueryAsync<Row>(Sql, merge, cancellation);
         var entry = NewEntry(merge.Target, rows.ConvertAll(row => row.ToStatement().Consent), at, cause: null);
         var message = (CustomerIdentified)entry.Message with { MergedId = merge.Source, Backfill = backfill };
@@ -141,10 +157,14 @@ internal sealed class ConsentStore(
             }
 
             var replaces = statement.Replaces(before);
-            var withdraws = replaces && !statement.Consent.Granted && before is not { Consent.Granted: false };
+            var isWithdrawn = before is { Consent.Granted: false, IsUnconfirmed: false };
+            var isRepeat = isWithdrawn && (read.Message is not CustomEvent { Name: "Unsubscribed" }
+                || before!.Consent.At == statement.Consent.At);
+            var withdraws = replaces && !statement.Consent.Granted && !isRepeat;
             if (withdraws || read.Message is CustomerIdentified)
             {
-                published.Add(statement.Consent);
+                var endsNothing = statement.IsUnconfirmed && before is not { Consent.Granted: true };
+                published.AddRange(endsNothing ? [] : [statement.Consent]);
                 current[key] = replaces ? statement : before!;
             }
         }

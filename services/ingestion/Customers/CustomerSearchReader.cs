@@ -76,5 +76,5 @@ internal sealed class CustomerSearchReader(NpgsqlDataSource database, CustomerKe
 
 /// <summary>A customer that a search found.</summary>
 /// <param name="CustomerId">The current id of the customer.</param>
-/// <param name="MatchedBy">What matched: "id", "email", "phone", or "payment" for the details of a payment.</param>
+/// <param name="MatchedBy">"id", "email", "phone", "name", or "payment" for the details of a payment.</param>
 internal sealed record CustomerMatch(string CustomerId, string MatchedBy);

@@ -1,4 +1,6 @@
 using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Envelopes;
@@ -20,6 +22,7 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
     public async Task<IReadOnlyList<ReadEvent>> ResolveAsync(
         NpgsqlConnection connection, IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
     {
+        events = await NameGuestsAsync(connection, events, cancellation);
         var merged = await MergedCustomers.FindAsync(connection, events.Select(read => read.CustomerId), cancellation);
         foreach (var id in await FindSharedAsync(connection, merged.Keys, cancellation))
         {
@@ -28,7 +31,7 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
 
         IReadOnlyList<ReadEvent> resolved = merged.Count == 0 ? events : [.. events.Select(Resolve)];
         await BlockErasedAsync(connection, resolved, cancellation);
-        return resolved;
+        return merged.Count == 0 ? resolved : [.. events.Zip(resolved, WithoutTrust)];
 
         ReadEvent Resolve(ReadEvent read) => !merged.TryGetValue(read.CustomerId ?? "", out var current)
             ? read
@@ -41,13 +44,97 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
     }
 
     /// <summary>Stores the keys that accepted events reveal.</summary>
-    public Task AddKeysAsync(NpgsqlConnection connection, ReadEvent[] accepted, CancellationToken cancellation) =>
-        CustomerKeyStore.AddAsync(
+    public async Task AddKeysAsync(NpgsqlConnection connection, ReadEvent[] accepted, CancellationToken cancellation)
+    {
+        var backfill = accepted.Any(read => read.Backfill);
+        await CustomerKeyStore.AddAsync(
             connection,
             accepted.SelectMany(read => read.Keys, (read, key) => (read.CustomerId!, key))
                 .Concat(keys.GetOwnKeys(accepted.Select(read => read.CustomerId))),
-            accepted.Any(read => read.Backfill),
+            backfill,
             cancellation);
+        await CustomerKeyStore.AddAsync(
+            connection, await FindOrderKeysAsync(connection, accepted, cancellation), backfill, cancellation);
+    }
+
+    // The address on an order may be a friend's. It is a key only of a guest, or of an account that has no address of
+    // its own while no other account has this one.
+    private static async Task<IEnumerable<(string, CustomerKey)>> FindOrderKeysAsync(
+        NpgsqlConnection connection, ReadEvent[] accepted, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select number::int - 1 from unnest(@Ids, @Hashes) with ordinality as typed (id, hash, number)
+            where id = @GuestPrefix || hash or (id not like @SharedPrefix || '%'
+                and not exists (select from customer_keys where customer_id = id and kind = 'email' offset 0)
+                and not exists (select from customer_keys where value_hash = hash and customer_id !~ @Pattern offset 0))
+            """;
+
+        var orders = accepted
+            .Where(read => read is { Message: OrderPlaced, CustomerId: not null, BuyerEmailHash: not null })
+            .DistinctBy(read => read.CustomerId).ToArray();
+        var values = new
+        {
+            Ids = Array.ConvertAll(orders, read => read.CustomerId),
+            Hashes = Array.ConvertAll(orders, read => read.BuyerEmailHash),
+            DerivedIds.GuestPrefix,
+            DerivedIds.Pattern,
+            SharedPrefix,
+        };
+        return from index in orders is [] ? [] : await connection.QueryAsync<int>(Sql, values, cancellation)
+            let hash = orders[index].BuyerEmailHash!
+            let key = new CustomerKey(CustomerKey.Email, hash, orders[index].BuyerIdHash ?? hash)
+            select (orders[index].CustomerId!, key);
+    }
+
+    // Fraud must not judge a guest's payment by the history of the account whose address they typed.
+    private static ReadEvent WithoutTrust(ReadEvent sent, ReadEvent resolved)
+    {
+        if (resolved is not { IsGuest: true, BuyerEmailHash: not null, Backfill: false }
+            || resolved.Message is not PaymentAttempted payment
+            || !DerivedIds.IsTyped(sent.CustomerId) || DerivedIds.IsDerived(resolved.CustomerId!))
+        {
+            return resolved;
+        }
+
+        var browser = payment.AnonymousId ?? $"payment-{resolved.EventId:N}";
+        return resolved with
+        {
+            CustomerId = null,
+            AnonymousId = browser,
+            IsGuest = false,
+            Message = payment with { CustomerId = null, AnonymousId = browser, PartitionKey = browser },
+        };
+    }
+
+    // An order without a customer id belongs to whoever has its address. After their erasure, it stays anonymous.
+    private async Task<IReadOnlyList<ReadEvent>> NameGuestsAsync(
+        NpgsqlConnection connection, IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
+    {
+        if (!events.Any(read => read.IsGuest || HasOnlyAddress(read)))
+        {
+            return events;
+        }
+
+        var gone = await erased.FindAsync(connection, events.Where(HasOnlyAddress).SelectMany(GetNames), cancellation);
+        return [.. events.Select(read =>
+            HasOnlyAddress(read) && !GetNames(read).Any(name => gone.Covers(name, read.OccurredAt))
+                ? Name(read, DerivedIds.GuestPrefix + read.BuyerEmailHash)
+            : read.IsGuest ? Name(read, read.CustomerId!)
+            : read)];
+
+        static bool HasOnlyAddress(ReadEvent read) =>
+            read is { Message: OrderPlaced, CustomerId: null, BuyerEmailHash: not null };
+
+        static string?[] GetNames(ReadEvent read) =>
+            [read.BuyerEmailHash, read.BuyerIdHash, DerivedIds.GuestPrefix + read.BuyerEmailHash, read.AnonymousId];
+
+        static ReadEvent Name(ReadEvent read, string id) => read.Message is not OrderPlaced order ? read : read with
+        {
+            CustomerId = id,
+            IsGuest = true,
+            Message = order with { CustomerId = id, PartitionKey = id, IsGuest = order.AnonymousId is not null },
+        };
+    }
 
     // These ids were merged into the first customer with their key, who must not receive the events of later buyers.
     private async Task<IEnumerable<string>> FindSharedAsync(

@@ -1,14 +1,17 @@
+using Ecom.Contracts;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.RawLog;
+using Ecom.Shops.Privacy;
+using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Ingestion.Customers;
 
-/// <summary>Finds guests by the e-mail addresses on their orders and payments: table <c>buyer_emails</c>.</summary>
+/// <summary>Finds the browsers on which a person was a guest: table <c>buyer_emails</c>.</summary>
 internal static class GuestStore
 {
     /// <summary>An address on more browsers than this is not one person's. A shop's till may use one.</summary>
@@ -48,31 +51,69 @@ internal static class GuestStore
 
     private static readonly TimeSpan _visitMargin = TimeSpan.FromMinutes(30);
 
-    /// <summary>Stores the addresses of accepted events in the open transaction.</summary>
-    public static Task AddAsync(NpgsqlConnection connection, ReadEvent[] accepted, CancellationToken cancellation)
+    /// <summary>Stores where accepted events gave an address, in the open transaction.</summary>
+    public static Task AddAsync(
+        NpgsqlConnection connection, PersonalData personal, ReadEvent[] accepted, CancellationToken cancellation)
     {
-        const string Sql = "insert into buyer_emails select * from unnest(@Owners, @Guests, @Times, @Hashes, @Orders)";
+        const string Sql =
+            "insert into buyer_emails select * from unnest(@Owners, @Guests, @Times, @Hashes, @Orders, @Customers)";
 
-        var rows = Array.FindAll(accepted, read => read is { BuyerEmailHash: not null }
-            and ({ Message: OrderPlaced } or { CustomerId: null }));
+        // A buyer's own id stands for their address, which a connector sends in another event.
+        var rows = Array.FindAll(accepted, read => IsGuestCheckout(read)
+            || read is { BuyerEmailHash: not null } and ({ Message: OrderPlaced } or { CustomerId: null }));
         return rows is [] ? Task.CompletedTask : connection.ExecuteAsync(
             Sql,
             new
             {
-                Owners = Array.ConvertAll(rows, read => read.CustomerId ?? read.AnonymousId ?? ""),
-                Guests = Array.ConvertAll(rows, read => read.CustomerId is null),
+                Owners = Array.ConvertAll(
+                    rows, read => (IsGuestCheckout(read) ? null : read.CustomerId) ?? read.AnonymousId ?? ""),
+                Guests = Array.ConvertAll(rows, read => read.CustomerId is null || IsGuestCheckout(read)),
                 Times = Array.ConvertAll(rows, read => read.OccurredAt.UtcDateTime),
-                Hashes = Array.ConvertAll(rows, read => read.BuyerEmailHash),
+                Hashes = Array.ConvertAll(rows, read =>
+                    IsGuestCheckout(read) ? CustomerKey.HashId(personal, read.CustomerId!) : read.BuyerEmailHash),
                 Orders = Array.ConvertAll(rows, read =>
                     (read.Message as OrderPlaced)?.OrderId ?? (read.Message as PaymentAttempted)?.OrderId),
+                Customers = Array.ConvertAll(rows, read => IsGuestCheckout(read) ? read.CustomerId : ""),
             },
             cancellation);
+    }
+
+    /// <summary>Adds a link to each guest's checkout, unless a customer has signed in on its browser.</summary>
+    public static async Task<ReadEvent[]> LinkAsync(
+        NpgsqlConnection connection, ReadEvent[] accepted, CancellationToken cancellation)
+    {
+        const string Sql = "select anonymous_id from identities where anonymous_id = any(@browsers)";
+
+        string[] browsers = [.. accepted.Where(IsGuestCheckout).Select(read => read.AnonymousId!)];
+        if (browsers is [])
+        {
+            return accepted;
+        }
+
+        var taken = (await connection.QueryAsync<string>(Sql, new { browsers }, cancellation)).ToHashSet();
+        return Array.ConvertAll(accepted, read =>
+            IsGuestCheckout(read) && !taken.Contains(read.AnonymousId!) ? read with { Link = CreateLink(read) } : read);
+    }
+
+    /// <summary>Returns the customers whose addresses were typed on a browser.</summary>
+    public static async Task<string[]> FindBuyersAsync(
+        NpgsqlConnection connection, string browser, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select distinct customer_id from buyer_emails where owner = @browser and customer_id <> '' limit @MaxMatches
+            """;
+
+        var ids = await connection.QueryAsync<string>(
+            Sql, new { browser, CustomerSearchReader.MaxMatches }, cancellation);
+        var merged = await MergedCustomers.FindAsync(connection, ids, cancellation);
+        return [.. ids.Select(id => merged.GetValueOrDefault(id, id)).Distinct()];
     }
 
     public static Task EraseAsync(NpgsqlConnection connection, PersonScope scope, CancellationToken cancellation) =>
         connection.ExecuteAsync(
             $"""
             delete from buyer_emails where owner = any(@Ids) and not is_guest;
+            delete from buyer_emails where email_hash = any(@Hashes) and customer_id = any(@Ids);
             delete from buyer_emails where owner = any(@Browsers) and is_guest
                 and (owner <> all(@Shared) or visit_owner(owner, at, {PersonScope.Guest}) = @customerId)
             """,
@@ -150,6 +191,29 @@ internal static class GuestStore
 
         return (own, visits);
     }
+
+    private static bool IsGuestCheckout(ReadEvent read) => read is
+    {
+        IsGuest: true, CustomerId: not null, AnonymousId: not null,
+        Message: OrderPlaced or PaymentAttempted or OrderChanged
+        {
+            Current.Order.IsGuest: true, Previous.Order: null or { IsGuest: false },
+        },
+    };
+
+    private static CustomerIdentified CreateLink(ReadEvent read) => new()
+    {
+        EventId = Guid.CreateVersion7(read.ReceivedAt),
+        CustomerId = read.CustomerId!,
+        AnonymousId = read.AnonymousId,
+        IsGuest = true,
+        Source = new Source(),
+        IdentifiedAt = read.OccurredAt,
+        ReceivedAt = read.ReceivedAt,
+        Backfill = read.Backfill,
+        PartitionKey = read.CustomerId!,
+        TraceParent = read.TraceParent,
+    };
 
     private static TimeSpan GetMargin(TimeSpan? toOther) =>
         toOther / 2 is { } half && half < _visitMargin ? half : _visitMargin;

@@ -90,7 +90,7 @@ internal sealed record CustomerIdentity(
 
 /// <summary>A key of a customer.</summary>
 /// <param name="Kind">"email", "phone" or "payment".</param>
-/// <param name="Hash">The keyed hash. The value itself is never stored.</param>
+/// <param name="Hash">The keyed hash.</param>
 internal sealed record HashedKey(string Kind, string Hash)
 {
     // A row with only one of the two hashes repeats a row that has both.

@@ -32,12 +32,14 @@ internal sealed record KeyHolders(string Kind, ILookup<string, CustomerKey> Cust
         || Customers.Count(keys => keys.Any(key => key.Kind == CustomerKey.Email)) > 1;
 
     private int CountGuestKeys(string kind) => Ids.Except(Accounts).SelectMany(id => Customers[id])
-        .Where(key => key.Kind == kind).DistinctBy(key => key.IdHash).Count();
+        .Where(key => key.Kind == kind).OrderBy(key => key.ValueHash == key.IdHash)
+        .DistinctBy(key => key.IdHash).DistinctBy(key => key.ValueHash).Count();
 
     private static int GetRank(string id) => id.Split('-')[0] switch
     {
         CustomerKey.Email => 1,
-        CustomerKey.Phone => 2,
-        _ => 3,
+        "guest" => 2,
+        CustomerKey.Phone => 3,
+        _ => 4,
     };
 }

@@ -18,7 +18,7 @@ internal sealed class MergeStore(
     PersonalData personal,
     TimeProvider clock)
 {
-    private const string MoveCustomer = """
+    private const string MoveCustomer = $"""
         with moved as (delete from customers where customer_id = @Source returning *)
         insert into customers as c
             (customer_id, country, region, city, birth_year, gender, traits, email_hash, email_domain, phone_hash,
@@ -42,6 +42,7 @@ internal sealed class MergeStore(
         insert into customer_keys select @Target, kind, value_hash, id_hash from moved on conflict do nothing;
         with moved as (delete from identities where customer_id = @Source returning *)
         insert into identities select anonymous_id, @Target, linked_at from moved on conflict do nothing;
+        {ContactStore.Merge};
         delete from pending_matches where customer_id = @Source
         """;
 
@@ -112,7 +113,7 @@ internal sealed class MergeStore(
 
     private async Task MatchAsync(NpgsqlConnection connection, string id, bool backfill, CancellationToken cancellation)
     {
-        const string Share = "insert into shared_keys values (@IdHash) on conflict do nothing";
+        const string Share = "insert into shared_keys values (@IdHash), (@ValueHash) on conflict do nothing";
 
         var common = await CustomerKeyStore.FindCommonAsync(connection, [id], cancellation);
         foreach (var key in common[id].OrderBy(key => Array.IndexOf(_kinds, key.Kind)))
@@ -129,14 +130,14 @@ internal sealed class MergeStore(
                 }
 
                 await connection.ExecuteAsync(
-                    "delete from shared_keys where id_hash = @IdHash", new { key.IdHash }, cancellation);
+                    "delete from shared_keys where id_hash in (@IdHash, @ValueHash)", key, cancellation);
                 await MatchAsync(connection, target, backfill, cancellation);
                 return;
             }
 
             if (holders.AreManyBuyers)
             {
-                await connection.ExecuteAsync(Share, new { key.IdHash }, cancellation);
+                await connection.ExecuteAsync(Share, key, cancellation);
             }
         }
     }

@@ -12,6 +12,9 @@ internal sealed record PersonKey(string Id)
     /// <summary>The hash of an e-mail address whose guest orders are the person's.</summary>
     public string? EmailHash { get; init; }
 
+    /// <summary>The address that the request gave, by which mail tools delete the person's contact.</summary>
+    public string? Address { get; init; }
+
     /// <summary>A guest order of the person that has no usable e-mail address.</summary>
     public GuestOrder? Order { get; init; }
 
@@ -46,6 +49,8 @@ internal sealed record PersonScope(
     public string CustomerId => Person.CustomerId;
 
     public string[] Ids => Person.Ids;
+
+    public string[] Hashes => Person.Hashes;
 
     public string[] Browsers => [.. Exclusive.Union(Shared).Order(StringComparer.Ordinal)];
 

@@ -1,6 +1,7 @@
 using Ecom.Contracts.Customers;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Shops.Privacy;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -9,7 +10,11 @@ namespace Ecom.Ingestion.Customers;
 
 /// <summary>Finds the ids, browsers and periods that belong to a person.</summary>
 internal sealed class PersonScopeStore(
-    NpgsqlDataSource database, SharedBrowserStore sharedBrowsers, CustomerKeyStore keys, MergeStore merges)
+    NpgsqlDataSource database,
+    SharedBrowserStore sharedBrowsers,
+    CustomerKeyStore keys,
+    MergeStore merges,
+    PersonalData personal)
 {
     /// <summary>Returns the scope, including the ids that were still waiting to be merged.</summary>
     public async Task<PersonScope> ReadAsync(PersonKey key, CancellationToken cancellation)
@@ -43,8 +48,15 @@ internal sealed class PersonScopeStore(
         var isNoCustomer = linked is [] && key is { EmailHash: null, Order: null } && !DerivedIds.IsDerived(id)
             && !await CustomerSearchReader.ExistsAsync(connection, id, cancellation);
         var mayBeBrowser = isNoCustomer && await GuestStore.FindCustomersAsync(connection, id, cancellation) is [];
+        if (mayBeBrowser && await GuestStore.FindBuyersAsync(connection, id, cancellation) is [var buyer]
+            && DerivedIds.IsTyped(buyer))
+        {
+            return await FindAsync(connection, key with { Id = buyer }, cancellation);
+        }
+
         var emails = person.Keys.Where(one => one.Kind == CustomerKey.Email).Select(one => one.ValueHash)
-            .Intersect(person.Hashes).Append(key.EmailHash).OfType<string>();
+            .Intersect(person.Hashes).Append(key.EmailHash).OfType<string>()
+            .Concat(person.Ids.Select(one => CustomerKey.HashId(personal, one)));
         var (own, visits) = await GuestStore.FindVisitsAsync(connection, id, [.. emails], key.Order, cancellation);
         string[] exclusive =
             [.. linked.Except(shared).Union(own).Union(key.PaymentBrowsers).Union(mayBeBrowser ? [id] : [])];

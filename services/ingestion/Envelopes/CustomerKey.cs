@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Ecom.Import.Customers;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Privacy;
@@ -15,6 +16,7 @@ internal sealed record CustomerKey(string Kind, string ValueHash, string IdHash)
     public const string Payment = "payment";
 
     /// <summary>The derived id. It is known only while the event is being written.</summary>
+    [JsonIgnore]
     public string? DerivedId { get; private init; }
 
     public string[] Hashes => [ValueHash, IdHash];
@@ -45,6 +47,11 @@ internal sealed record CustomerKey(string Kind, string ValueHash, string IdHash)
         if (!DerivedIds.IsDerived(id))
         {
             return null;
+        }
+
+        if (id.Split(DerivedIds.GuestPrefix) is ["", var address])
+        {
+            return new(Email, address, address);
         }
 
         var hash = HashId(personal, id);

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Ecom.Contracts;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
@@ -84,6 +85,16 @@ internal sealed record ReadEvent
 
     /// <summary>Keyed hash of the address on an order, payment or identify, unless it is a placeholder.</summary>
     public string? BuyerEmailHash { get; init; }
+
+    /// <summary>Keyed hash of the id that imports derive from that address.</summary>
+    public string? BuyerIdHash { get; init; }
+
+    /// <summary>Whether the customer of an order or payment is known only by what was typed at the checkout.</summary>
+    public bool IsGuest { get; init; }
+
+    /// <summary>The contact details to store. They must never be serialized with the event.</summary>
+    [JsonIgnore]
+    public ContactDetails? Contact { get; init; }
 
     /// <summary>The keys among the traits of a server's identify event.</summary>
     public IReadOnlyList<CustomerKey> Keys { get; init; } = [];

@@ -13,6 +13,7 @@ using Ecom.Ingestion.RawLog;
 using Ecom.Ingestion.Undo;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Messaging;
+using Ecom.Shops.Privacy;
 using Ecom.Storage.Erasure;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -31,6 +32,9 @@ internal sealed class EventGroupWriter(
     EventPartitionStore partitions,
     ConsentStore consents,
     EventCustomerStore customers,
+    EventKeyStore keys,
+    ContactStore contacts,
+    PersonalData personal,
     CounterStore counters,
     MoneyConverter money,
     IOptions<IngestionOptions> options)
@@ -66,12 +70,14 @@ internal sealed class EventGroupWriter(
         var rejected = events.Where((_, i) => outcomes[i]?.Rejection is { } why && why != ErasedEventCheck.Old);
         accepted = await consents.ApplyAsync(connection, accepted, rejected, cancellation);
         await customers.AddKeysAsync(connection, accepted, cancellation);
-        await GuestStore.AddAsync(connection, accepted, cancellation);
+        await GuestStore.AddAsync(connection, personal, accepted, cancellation);
         var links = await WriteCustomersAsync(connection, accepted, cancellation);
+        accepted = await GuestStore.LinkAsync(connection, accepted, cancellation);
+        await contacts.AddAsync(connection, events.Where((_, i) => outcomes[i]?.Rejection is null), cancellation);
         var (entries, messages) = Compose(accepted, products, links);
         await LogWriter.AppendAsync(connection, entries, cancellation);
         var final = ResolveOutcomes(events, leaders, outcomes);
-        await EventKeyStore.RedirectAsync(connection, GetRepeats(events, final), cancellation);
+        await keys.RedirectAsync(connection, GetRepeats(events, final), cancellation);
         messages.AddRange(GetBankResults(events, final));
         await outbox.AddAsync(connection, messages, cancellation);
 
@@ -142,7 +148,7 @@ internal sealed class EventGroupWriter(
         return leaders;
     }
 
-    private static async Task ClaimAsync(
+    private async Task ClaimAsync(
         NpgsqlConnection connection,
         IReadOnlyList<ReadEvent> events,
         int[] leaders,
@@ -152,7 +158,7 @@ internal sealed class EventGroupWriter(
         var claiming = events
             .Where((read, i) => leaders[i] == i && outcomes[i] is null && read.Message is not ProductChanged)
             .ToArray();
-        var first = await EventKeyStore.ClaimAsync(connection, claiming, cancellation);
+        var first = await keys.ClaimAsync(connection, claiming, cancellation);
         for (var i = 0; i < events.Count; i++)
         {
             if (first.TryGetValue(events[i].EventId, out var firstId))
@@ -178,7 +184,7 @@ internal sealed class EventGroupWriter(
             outcomes[i] = orders.Apply(events[i], options.Value.KeepLogDays);
         }
 
-        await EventKeyStore.ReleaseAsync(
+        await keys.ReleaseAsync(
             connection, [.. open.Where(i => outcomes[i]?.Rejection is not null).Select(i => events[i])], cancellation);
     }
 
@@ -215,7 +221,7 @@ internal sealed class EventGroupWriter(
     {
         var entries = new List<LogEntry>(accepted.Length);
         var messages = new List<OutboxMessage>();
-        CustomerIdentified? GetLink(ReadEvent read) => linked.Contains(read.EventId) ? read.Link : null;
+        CustomerIdentified? GetLink(ReadEvent read) => read.IsGuest || linked.Contains(read.EventId) ? read.Link : null;
 
         AddMany(typeof(InteractionsRecorded), "interactions", accepted.Where(e => e.Message is Interaction));
         AddMany(typeof(CustomEventsRecorded), "events", accepted.Where(e => e.Message is CustomEvent));

@@ -1,22 +1,31 @@
+using System.Text.Json;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Shops.Privacy;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Ingestion.Events;
 
 /// <summary>Deduplicates events using the tables message_keys, order_keys, payment_keys and business_keys.</summary>
-internal static class EventKeyStore
+/// <remarks>A message id outlives an erasure and may name a person, so only its keyed hash is stored.</remarks>
+internal sealed class EventKeyStore(NpgsqlDataSource database, PersonalData personal)
 {
+    private const int PagesPerBatch = 64;
+
+    // Earlier releases stored the id itself.
+    private const string IsNew =
+        "(select true from message_keys old where old.client = i.client and old.message_id = i.plain_id) is null";
+
     // Claims message ids, then the business ids of new messages. Returns the events with a key that was already
     // claimed.
-    private const string ClaimAll = """
+    private const string ClaimAll = $"""
         with incoming as (
-            select * from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
-                as i (client, message_id, event_id, kind, id)
+            select * from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds, @PlainIds)
+                as i (client, message_id, event_id, kind, id, plain_id)
         ),
         fresh as (
             insert into message_keys (client, message_id, event_id)
-            select client, message_id, event_id from incoming order by client, message_id
+            select client, message_id, event_id from incoming i where {IsNew} order by client, message_id
             on conflict do nothing
             returning event_id
         ),
@@ -49,9 +58,43 @@ internal static class EventKeyStore
             union all select event_id from others)
         """;
 
+    /// <summary>Returns the form in which a message id is stored.</summary>
+    public string Hash(string messageId) => $"#{personal.Hash(PersonalKind.Message, messageId)}";
+
+    /// <summary>Replaces the plain message ids in one partition with their hashes, a few pages at a time.</summary>
+    public async Task HashStoredAsync(string table, CancellationToken cancellation)
+    {
+        const string Size = "select pg_relation_size(@table::regclass) / current_setting('block_size')::bigint";
+        var read = $"""
+            select distinct message_id from {table}
+            where ctid >= format('(%s,0)', @page::bigint)::tid and ctid < format('(%s,0)', @end::bigint)::tid
+                and (length(message_id) <> 33 or message_id !~ '^#[0-9a-f]+$')
+            """;
+        var replace = $"""
+            with plain as (
+                delete from {table}
+                where ctid >= format('(%s,0)', @page::bigint)::tid and ctid < format('(%s,0)', @end::bigint)::tid
+                    and (select @hashes::jsonb) ->> message_id is not null
+                returning client, (select @hashes::jsonb) ->> message_id, event_id, original_id)
+            insert into message_keys (client, message_id, event_id, original_id)
+            select * from plain on conflict do nothing
+            """;
+
+        var pages = await database.ExecuteScalarAsync<long>(Size, new { table }, cancellation);
+        for (var page = 0L; page < pages; page += PagesPerBatch)
+        {
+            var end = page + PagesPerBatch;
+            if (await database.QueryAsync<string>(read, new { page, end }, cancellation) is [_, ..] ids)
+            {
+                var hashes = JsonSerializer.Serialize(ids.ToDictionary(id => id, Hash));
+                await database.ExecuteAsync(replace, new { page, end, hashes }, cancellation);
+            }
+        }
+    }
+
     /// <summary>Claims the events' keys in the open transaction. No two of the events may share a key.</summary>
     /// <returns>The id of the original event for each duplicate.</returns>
-    public static async Task<IReadOnlyDictionary<Guid, Guid>> ClaimAsync(
+    public async Task<IReadOnlyDictionary<Guid, Guid>> ClaimAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {
         if (events.Count == 0)
@@ -68,7 +111,7 @@ internal static class EventKeyStore
     }
 
     /// <summary>Releases the keys of events that were rejected after claiming them.</summary>
-    public static Task ReleaseAsync(
+    public Task ReleaseAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {
         const string Sql = """
@@ -81,7 +124,7 @@ internal static class EventKeyStore
     }
 
     /// <summary>Points the new keys of duplicates at their originals, so that a retry gets the same id.</summary>
-    public static Task RedirectAsync(
+    public Task RedirectAsync(
         NpgsqlConnection connection,
         IEnumerable<(ReadEvent Read, Guid Original)> duplicates,
         CancellationToken cancellation)
@@ -102,33 +145,27 @@ internal static class EventKeyStore
     }
 
     // Most batches contain only interactions, for which a simpler statement costs half as much.
-    private static async Task<HashSet<Guid>> ClaimMessagesAsync(
+    private async Task<HashSet<Guid>> ClaimMessagesAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Sql = $"""
             insert into message_keys (client, message_id, event_id)
-            select * from unnest(@Clients, @MessageIds, @EventIds) as i (client, message_id, event_id)
+            select client, message_id, event_id
+            from unnest(@Clients, @MessageIds, @EventIds, @PlainIds) as i (client, message_id, event_id, plain_id)
+            where {IsNew}
             order by client, message_id
             on conflict do nothing
             returning event_id
             """;
 
-        var fresh = await connection.QueryAsync<Guid>(
-            Sql,
-            new
-            {
-                Clients = events.Select(e => e.Client).ToArray(),
-                MessageIds = events.Select(e => e.MessageKey).ToArray(),
-                EventIds = events.Select(e => e.EventId).ToArray(),
-            },
-            cancellation);
+        var fresh = await connection.QueryAsync<Guid>(Sql, Parameters(events), cancellation);
         var known = events.Select(e => e.EventId).ToHashSet();
         known.ExceptWith(fresh);
         return known;
     }
 
     // These are subqueries because joins would scan all keys until there are a million of them.
-    private static async Task<IReadOnlyDictionary<Guid, Guid>> FindFirstAsync(
+    private async Task<IReadOnlyDictionary<Guid, Guid>> FindFirstAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {
         const string Sql = """
@@ -140,10 +177,12 @@ internal static class EventKeyStore
                     else (select event_id from business_keys b where b.kind = i.kind and b.id = i.id)
                 end,
                 m.event_id) as first_event_id
-            from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
-                as i (client, message_id, event_id, kind, id)
+            from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds, @PlainIds)
+                as i (client, message_id, event_id, kind, id, plain_id)
             left join lateral (
                 select event_id, original_id from message_keys where client = i.client and message_id = i.message_id
+                union all
+                select event_id, original_id from message_keys where client = i.client and message_id = i.plain_id
                 limit 1) as m on true
             """;
 
@@ -151,10 +190,11 @@ internal static class EventKeyStore
         return rows.ToDictionary(row => row.EventId, row => row.FirstEventId);
     }
 
-    private static object Parameters(IReadOnlyCollection<ReadEvent> events, Guid[]? originals = null) => new
+    private object Parameters(IReadOnlyCollection<ReadEvent> events, Guid[]? originals = null) => new
     {
         Clients = events.Select(e => e.Client).ToArray(),
-        MessageIds = events.Select(e => e.MessageKey).ToArray(),
+        MessageIds = events.Select(e => Hash(e.MessageKey)).ToArray(),
+        PlainIds = events.Select(e => e.MessageKey).ToArray(),
         EventIds = events.Select(e => e.EventId).ToArray(),
         Kinds = events.Select(e => e.Kind).ToArray(),
         BusinessIds = events.Select(e => e.BusinessId).ToArray(),

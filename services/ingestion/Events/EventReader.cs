@@ -1,8 +1,12 @@
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
+using Ecom.Import.Customers;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Vocabulary;
+using Ecom.Shops;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Privacy;
 
@@ -12,7 +16,7 @@ namespace Ecom.Ingestion.Events;
 /// Converts one event's JSON to a contract message or a rejection. It reads no clock and has no state.
 /// </summary>
 internal sealed class EventReader(
-    EventVocabulary vocabulary, PersonalData personal, int maxEventBytes, int maxDepth)
+    EventVocabulary vocabulary, PersonalData personal, int maxEventBytes, int maxDepth, Shop? shop = null)
 {
     private const string Unknown = "unknown";
 
@@ -90,7 +94,7 @@ internal sealed class EventReader(
         };
 
         var valid = errors is { Rejection: null } or { MissingRate: not null } && mapped?.Message is { } message
-            ? read with
+            ? WithBuyer(read, envelope, message) with
             {
                 Message = message,
                 FromOrder = mapped.FromOrder,
@@ -98,12 +102,10 @@ internal sealed class EventReader(
                 Payload = mapped.FromOrder is null && !read.IsAlias ? null : Redacted(),
                 BusinessId = mapped.BusinessId,
                 PhoneHash = mapped.PhoneHash,
-                BuyerEmailHash = BuyerEmail.ReadHash(envelope, message, personal),
                 Keys = mapped.Keys,
                 IsOwnAccount = mapped.IsOwnAccount,
                 IsUndated = mapped.IsUndated,
                 Ignored = receipt.Ignored.Count == 0 ? errors.Ignored : [.. errors.Ignored, .. receipt.Ignored],
-                Link = message is CustomerIdentified ? null : IdentityMapping.Link(envelope),
             }
             : null;
         return errors.Rejection is null && valid is not null ? valid : read with
@@ -115,6 +117,22 @@ internal sealed class EventReader(
 
         string Redacted() => new Redaction(personal, (field, text) => entry?.Seal?.Invoke(envelope, field, text))
             .Redact(json, ("type", type), ("messageId", read.MessageId));
+    }
+
+    private ReadEvent WithBuyer(ReadEvent read, Envelope envelope, object message)
+    {
+        var email = BuyerEmail.ReadKey(envelope, message, personal);
+        var isGuest = message is OrderPlaced or OrderCancelled or OrderRefunded or PaymentAttempted
+            && read.CustomerId is not null
+            && (DerivedIds.IsTyped(read.CustomerId) || envelope.Context.Object("checkout").Flag("guest") is true);
+        return read with
+        {
+            BuyerEmailHash = email?.ValueHash,
+            BuyerIdHash = email?.IdHash,
+            IsGuest = isGuest,
+            Contact = shop?.Description.StoreContacts is true ? ContactFields.Read(envelope, message) : null,
+            Link = isGuest || message is CustomerIdentified ? null : IdentityMapping.Link(envelope),
+        };
     }
 
     private static EventErrors CreateErrors(Receipt receipt)

@@ -11,7 +11,8 @@ using Npgsql;
 namespace Ecom.Ingestion.Imports;
 
 /// <summary>Compares an import with the events and products that arrived before it.</summary>
-internal sealed class EarlierImportStore(NpgsqlDataSource database, ApiKeys keys, ProductIndex catalogue)
+internal sealed class EarlierImportStore(
+    NpgsqlDataSource database, ApiKeys keys, Events.EventKeyStore messages, ProductIndex catalogue)
 {
     /// <summary>
     /// Returns the other clients that may have imported a file, because older commands send its events with any key.
@@ -36,14 +37,18 @@ internal sealed class EarlierImportStore(NpgsqlDataSource database, ApiKeys keys
     {
         const string Sql = """
             insert into message_keys (client, message_id, event_id)
-            select @Client, id, event_id from unnest(@ids) as id, unnest(@senders) as sender,
-                lateral (select event_id from message_keys where client = sender and message_id = id limit 1) as sent
+            select @Client, hash, event_id from unnest(@ids, @hashes) as i (id, hash), unnest(@senders) as sender,
+                lateral (
+                    select event_id from message_keys where client = sender and message_id = hash
+                    union all select event_id from message_keys where client = sender and message_id = id
+                    limit 1) as sent
             on conflict do nothing
             """;
 
         string[] ids = [.. events.Where(item => !item.IsOrderEvent).Select(item => CleanText.ForLookup(item.Id))];
+        var hashes = Array.ConvertAll(ids, messages.Hash);
         return ids.Length == 0 || senders.Length == 0 ? Task.CompletedTask
-            : database.ExecuteAsync(Sql, new { HistoryWriter.Client, ids, senders }, cancellation);
+            : database.ExecuteAsync(Sql, new { HistoryWriter.Client, ids, hashes, senders }, cancellation);
     }
 
     /// <summary>Records the content of orders and refunds, and counts the duplicates whose content differs.</summary>

@@ -2,6 +2,7 @@ using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Events;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.Products;
 using Ecom.Ingestion.Undo;
@@ -16,6 +17,7 @@ namespace Ecom.Ingestion.Imports;
 internal sealed class UndoStore(
     NpgsqlDataSource database,
     CorrectionWriter corrections,
+    EventKeyStore messages,
     MoneyConverter money,
     OutboxMonitor outbox,
     IOptions<IngestionOptions> options)
@@ -74,7 +76,7 @@ internal sealed class UndoStore(
         return all.Length > ids.Length ? await OrderStore.LockAsync(connection, all, [.. all], cancellation) : orders;
     }
 
-    private static async Task<List<ReadEvent>> UndoOrdersAsync(
+    private async Task<List<ReadEvent>> UndoOrdersAsync(
         NpgsqlConnection connection,
         Dictionary<string, OrderHistory> orders,
         JournalEntry[][] journals,
@@ -105,7 +107,8 @@ internal sealed class UndoStore(
         var keys = new
         {
             cause.Client,
-            Messages = Array.ConvertAll(own, entry => entry.Key.Split(' ', 2)[1]),
+            Messages = own.Select(entry => entry.Key.Split(' ', 2)[1])
+                .SelectMany(id => new[] { id, messages.Hash(id) }).ToArray(),
             Refunds = Array.ConvertAll(own, entry => entry.BusinessId),
             Events = Array.ConvertAll(own, entry => entry.EventId),
             Removed = orders.Values.Where(one => !one.WasPlaced).Select(one => one.OrderId).ToArray(),

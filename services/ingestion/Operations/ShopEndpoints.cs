@@ -56,6 +56,9 @@ internal static class ShopEndpoints
         requested = requested with
         {
             StoreBirthdays = requested.StoreBirthdays ?? current.StoreBirthdays,
+            StoreContacts = requested.StoreContacts ?? current.StoreContacts,
+            OrderUrl = requested.OrderUrl ?? current.OrderUrl,
+            CustomerUrl = requested.CustomerUrl ?? current.CustomerUrl,
             PricesIncludeTax = requested.PricesIncludeTax ?? current.PricesIncludeTax,
             TaxRate = requested.TaxRate ?? current.TaxRate,
         };
@@ -142,6 +145,24 @@ internal sealed record ShopDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? StoreBirthdays { get; init; }
 
+    /// <summary>
+    /// Whether names, addresses and phone numbers are stored. False also deletes them. It is unchanged if omitted.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? StoreContacts { get; init; }
+
+    /// <summary>
+    /// The address of an order in the shop's admin pages, with {id} for its number. It is unchanged if omitted.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? OrderUrl { get; init; }
+
+    /// <summary>
+    /// The address of a customer in the shop's admin pages, with {id} for their id. It is unchanged if omitted.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CustomerUrl { get; init; }
+
     /// <summary>Whether the catalogue's prices include tax. It is unchanged if omitted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? PricesIncludeTax { get; init; }
@@ -160,6 +181,9 @@ internal sealed record ShopDescription
         Rates = options.Rates,
         Events = options.Events,
         StoreBirthdays = options.StoreBirthdays,
+        StoreContacts = options.StoreContacts,
+        OrderUrl = options.OrderUrl,
+        CustomerUrl = options.CustomerUrl,
         PricesIncludeTax = options.PricesIncludeTax,
         TaxRate = options.TaxRate,
     };
@@ -179,6 +203,9 @@ internal sealed record ShopDescription
         Rates = Rates,
         Events = Events,
         StoreBirthdays = StoreBirthdays,
+        StoreContacts = StoreContacts,
+        OrderUrl = OrderUrl,
+        CustomerUrl = CustomerUrl,
         PricesIncludeTax = PricesIncludeTax,
         TaxRate = TaxRate,
     };

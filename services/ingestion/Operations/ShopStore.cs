@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Ecom.Ingestion.Customers;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Settings;
@@ -34,6 +35,11 @@ internal sealed class ShopStore(NpgsqlDataSource database)
             ? JsonSerializer.Deserialize<ShopDescription>(stored, _json)!
             : current;
         await SettingsStore.WriteAsync(connection, _name, JsonSerializer.Serialize(shop, _json), cancellation);
+        if (shop.StoreContacts is false)
+        {
+            await connection.ExecuteAsync(ContactStore.DeleteAll, null, cancellation);
+        }
+
         await connection.AuditAsync("shop:settings", ToAudited(before, shop), ToAudited(shop, before), cancellation);
         await transaction.CommitAsync(cancellation);
     }
@@ -78,6 +84,9 @@ internal sealed class ShopStore(NpgsqlDataSource database)
         shop.Languages,
         shop.Events,
         shop.StoreBirthdays,
+        shop.StoreContacts,
+        shop.OrderUrl,
+        shop.CustomerUrl,
         Rates = DescribeRates(shop).Except(DescribeRates(other)).Take(MaxAuditedRates).ToArray() is [_, ..] rates
             ? rates
             : null,

@@ -21,12 +21,18 @@ internal static class OrderVersions
     public static OrderPlaced Merge(OrderPlaced newer, OrderPlaced older)
     {
         // Changes come from the back office, which knows nothing of the customer's visit and may send the current time.
+        if (newer.CustomerId is null && older.IsGuest)
+        {
+            newer = newer with { CustomerId = older.CustomerId };
+        }
+
         var isSameOwner = (newer.CustomerId ?? newer.AnonymousId) == (older.CustomerId ?? older.AnonymousId)
             || ((newer.CustomerId ?? older.CustomerId) is null && !HasBrowser(newer));
         return AddDetails(newer, older) with
         {
             PlacedAt = newer.PlacedAt < older.PlacedAt ? newer.PlacedAt : older.PlacedAt,
             AnonymousId = isSameOwner ? older.AnonymousId ?? newer.AnonymousId : newer.AnonymousId,
+            IsGuest = isSameOwner && older.AnonymousId is not null ? older.IsGuest : newer.IsGuest,
             Source = isSameOwner && older.Source != new Source() ? older.Source : newer.Source,
         };
     }

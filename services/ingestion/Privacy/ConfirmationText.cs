@@ -38,7 +38,11 @@ internal static class ConfirmationText
 
     private static string[] List(string title, IReadOnlyList<Confirmation> all) => all.Count == 0
         ? []
-        : ["", title, .. all.Select(one => $"- {one.Name}: {one.Error ?? Format(one.ConfirmedAt)}")];
+        : ["", title, .. all.Select(one => $"- {one.Name}: {one.Error ?? Format(one.ConfirmedAt)}{Count(one)}")];
+
+    private static string Count(Confirmation tool) =>
+        (tool.DeletedContacts is { } deleted ? $". Contacts deleted: {deleted}" : "")
+        + (tool.KeptContacts is > 0 and var kept ? $". Kept, because only the external id matches: {kept}" : "");
 
     private static string? Format(DateTimeOffset? at) =>
         at?.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);

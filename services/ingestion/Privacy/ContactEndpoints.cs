@@ -2,27 +2,54 @@ using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Ingestion.Customers;
+using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Events;
+using Ecom.Shops.Privacy;
+using Ecom.Storage.Audit;
 
 namespace Ecom.Ingestion.Privacy;
 
-/// <summary>Lets the profiling service match the contacts of a mail tool, and record their unsubscribes.</summary>
+/// <summary>Lets the profiling service match the contacts of a mail tool, and record their consents.</summary>
 internal static class ContactEndpoints
 {
     public static void MapContacts(this IEndpointRouteBuilder app)
     {
         var group = app.MapGroup("/v1/contacts").RequireScope(Scopes.Service).ExcludeFromDescription();
         group.MapPost("/matches", MatchAddresses).WithBodyLimit(BodyLimits.MiB);
-        group.MapPost("/withdrawals", WithdrawConsents).WithBodyLimit(BodyLimits.MiB);
+        group.MapPost("/withdrawals", RecordConsents).WithBodyLimit(BodyLimits.MiB);
+        group.MapPost("/grants", (Statements request, LocalIntake intake, CancellationToken cancellation) =>
+            RecordConsents(request with { Granted = true }, intake, cancellation)).WithBodyLimit(BodyLimits.MiB);
+        group.MapPost("/erased", CheckErased);
+        group.MapPost("/details", CustomerEndpoints.ReadContacts).WithName("ExportContacts").Audited()
+            .WithBodyLimit(BodyLimits.MiB);
     }
 
     private static Task<List<AddressHolder>> MatchAddresses(
         string[] addresses, AddressHolderReader reader, CancellationToken cancellation) =>
         reader.FindAsync(addresses, cancellation);
 
-    // Returns the number of accepted withdrawals. Those of erased customers are rejected.
-    private static async Task<int> WithdrawConsents(
-        Withdrawals request, LocalIntake intake, CancellationToken cancellation)
+    // An external id in a tool may come from another system, so the address decides whose contact it is.
+    private static async Task<ErasedContacts> CheckErased(
+        ErasedCandidates request,
+        RequestStore requests,
+        AddressHolderReader reader,
+        PersonalData personal,
+        CancellationToken cancellation)
+    {
+        var work = await requests.FindErasureAsync(request.CustomerId, cancellation);
+        var (own, hashes) = (work?.Ids[0] == request.CustomerId ? work.Addresses : [], work?.EmailHashes ?? []);
+        string[] all = [.. request.Addresses, .. own];
+        var taken = (await reader.FindAsync(all, cancellation)).Select(holder => all[holder.Index]).ToHashSet();
+        return new([.. own.Except(taken)], Array.ConvertAll(request.Addresses, IsOwn));
+
+        bool IsOwn(string address) => hashes is [] || CustomerKey.From(personal, address, null, null) is not [var key]
+            ? !taken.Contains(address)
+            : key.Hashes.Intersect(hashes).Any();
+    }
+
+    // Returns the number of accepted statements. Those of erased customers are rejected.
+    private static async Task<int> RecordConsents(
+        Statements request, LocalIntake intake, CancellationToken cancellation)
     {
         var events = Array.ConvertAll(request.Items ?? [], ReadOnlyMemory<byte> (one) =>
             JsonSerializer.SerializeToUtf8Bytes(
@@ -30,13 +57,17 @@ internal static class ContactEndpoints
                 {
                     type = "identify",
                     userId = one.CustomerId,
-                    traits = new { consents = new[] { new { one.Purpose, granted = false, one.At, request.Source } } },
+                    traits = new { consents = new[] { new { one.Purpose, request.Granted, one.At, request.Source } } },
                 },
                 JsonSerializerOptions.Web));
         return events is [] ? 0 : (await intake.WriteEventsAsync("destinations", events, cancellation)).Accepted;
     }
 
-    private sealed record Withdrawals(string Source, Withdrawal[]? Items);
+    private sealed record Statements(string Source, Statement[]? Items, bool Granted = false);
 
-    private sealed record Withdrawal(string CustomerId, string Purpose, DateTimeOffset At);
+    private sealed record Statement(string CustomerId, string Purpose, DateTimeOffset At);
+
+    private sealed record ErasedCandidates(string CustomerId, string[] Addresses);
+
+    private sealed record ErasedContacts(string[] Addresses, bool[] AreOwn);
 }

@@ -3,11 +3,13 @@ using System.Text.Json.Serialization;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Customers;
+using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Imports;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.RawLog;
 using Ecom.Ingestion.Undo;
 using Ecom.Messaging;
+using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
@@ -25,6 +27,7 @@ internal sealed class CustomerDataStore(
     ImportPrivacyStore uploads,
     PersonScopeStore scopes,
     CustomerKeyStore keys,
+    ContactStore contacts,
     MergeStore merges,
     DeliveryStore deliveries,
     RequestStore requests) : IBuyerErasure
@@ -64,6 +67,7 @@ internal sealed class CustomerDataStore(
 
     private const string DeleteCustomer = $"""
         {MergedCustomers.Erase};
+        delete from contact_details where customer_id = @customerId;
         delete from customer_keys where customer_id = @customerId;
         delete from pending_matches where customer_id = @customerId;
         delete from customer_activity where customer_id = any(@Ids || @Exclusive) and not is_expiring;
@@ -117,7 +121,7 @@ internal sealed class CustomerDataStore(
         var (found, related) = await FindRelatedAsync(connection, scope, cancellation);
         var rejected = await connection.QueryLogAsync<ExportedRejection>(
             $"select {ExportedRejection.Columns} from {OwnRejections} order by received_at", scope, cancellation);
-        rejected.AddRange(await related.ReadRejectionsAsync(connection, cancellation));
+        rejected = [.. rejected.Union(await related.ReadRejectionsAsync(connection, cancellation))];
         events.AddRange(await related.ReadDisputesAsync(connection, cancellation));
         var bodies = await deliveries.ExportAsync(connection, found, cancellation);
         var orders = await OrderStore.ExportAsync(connection, scope, cancellation);
@@ -125,7 +129,10 @@ internal sealed class CustomerDataStore(
         return master is null
             && bodies.Count + events.Count + browsers.Length + rows.Count + orders.Count + rejected.Count == 0
             ? null
-            : new CustomerExport(scope.Person, rows, master, consents, bodies, browsers, events, orders, rejected);
+            : new CustomerExport(scope.Person, rows, master, consents, bodies, browsers, events, orders, rejected)
+            {
+                Contact = (await contacts.ReadAsync(connection, [scope.CustomerId], cancellation)).FirstOrDefault(),
+            };
     }
 
     public async Task EraseBuyerAsync(DeliveryOwner buyer, CancellationToken cancellation)
@@ -135,7 +142,8 @@ internal sealed class CustomerDataStore(
             // The named account is erased first, so an account that still has its address is another one.
             if (buyer.Account is null || id == buyer.Account || !await HasAccountAsync(id))
             {
-                await EraseAsync(id, cancellation);
+                var key = new PersonKey(id) { IsCustomer = true, Address = buyer.Email };
+                await EraseAsync(key, null, isFollowUp: false, cancellation);
             }
         }
 
@@ -185,9 +193,10 @@ internal sealed class CustomerDataStore(
         // An open period ends now, or after the last event if the sender's clock runs ahead.
         var end = events.Append(request.RequestedAt.UtcDateTime).Max().AddMilliseconds(1);
         var periods = await PersonScopeStore.FindPeriodsAsync(connection, scope, end, cancellation);
+        var work = await ReadAddressesAsync(connection, key, scope, cancellation);
         await connection.ExecuteAsync(DeleteCustomer, scope, cancellation);
         scope = scope with { Person = scope.Person with { Ids = [.. scope.Ids.Union([key.Id])] } };
-        await AnnounceAsync(connection, request with { IsFollowUp = isFollowUp }, scope, periods, cancellation);
+        await AnnounceAsync(connection, request with { IsFollowUp = isFollowUp }, scope, periods, work, cancellation);
 
         var browsers = scope.KnownBrowsers.Length - scope.Shared.Length;
         var deleted = new
@@ -213,8 +222,23 @@ internal sealed class CustomerDataStore(
         var orders = await OrderStore.ExportAsync(connection, scope, cancellation);
         var events = new RelatedEventQuery(
             [.. named.Where(one => one.IsOrder).Select(one => one.Id).Union(orders.Select(order => order.OrderId))],
-            [.. payments.Union(orders.SelectMany(order => order.PaymentIds))]);
+            [.. payments.Union(orders.SelectMany(order => order.PaymentIds))])
+        {
+            Emails = scope.Hashes,
+        };
         return (await DeliveryStore.FindAsync(connection, scope.Person.Hashes, orders, payments, cancellation), events);
+    }
+
+    private async Task<RequestWork> ReadAddressesAsync(
+        NpgsqlConnection connection, PersonKey key, PersonScope scope, CancellationToken cancellation)
+    {
+        var stored = await contacts.ReadAsync(connection, [scope.CustomerId], cancellation);
+        var emails = scope.Person.Keys.Where(one => one.Kind == CustomerKey.Email).SelectMany(one => one.Hashes);
+        return new RequestWork([], [])
+        {
+            Addresses = [.. stored.Select(one => one.Email).Append(key.Address).OfType<string>().Distinct()],
+            EmailHashes = [.. emails.Union(key.Address is null ? [] : key.Hashes)],
+        };
     }
 
     private async Task AnnounceAsync(
@@ -222,6 +246,7 @@ internal sealed class CustomerDataStore(
         PrivacyRequest request,
         PersonScope scope,
         BrowserPeriod[] periods,
+        RequestWork work,
         CancellationToken cancellation)
     {
         string[] recorded = [.. scope.Ids, .. scope.Person.Hashes, .. scope.Exclusive];
@@ -244,8 +269,8 @@ internal sealed class CustomerDataStore(
         });
         await outbox.AddAsync(
             connection, [.. messages.Select(one => new OutboxMessage(one.EventId, one))], cancellation);
-        await requests.AddAsync(
-            connection, request with { Hashes = requests.GetHashes(scope) }, new(scope.Ids, messages), cancellation);
+        work = work with { Ids = scope.Ids, Messages = messages };
+        await requests.AddAsync(connection, request with { Hashes = requests.GetHashes(scope) }, work, cancellation);
     }
 }
 
@@ -267,7 +292,10 @@ internal sealed record CustomerExport(
     IReadOnlyList<string> AnonymousIds,
     IReadOnlyList<ExportedEvent> Events,
     IReadOnlyList<OrderResponse> Orders,
-    IReadOnlyList<ExportedRejection> Rejections);
+    IReadOnlyList<ExportedRejection> Rejections)
+{
+    public CustomerContact? Contact { get; init; }
+}
 
 /// <summary>An event of the customer.</summary>
 internal sealed record ExportedEvent

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Import.Customers;
 using Ecom.Ingestion.Customers;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Privacy;
@@ -109,6 +110,12 @@ internal sealed class PersonEndpoints(
             matches.Add(new(text, "id", false, byId, new(text)));
         }
 
+        if (matches is [] && erased is null && readings[0].FindError(personal, clock.GetUtcNow()) is null
+            && await CheckErasableAsync(CreateKey(readings[0]), cancellation) is null)
+        {
+            matches.Add(new(null, "address", false, readings[0], CreateKey(readings[0])));
+        }
+
         // One person's id can be another's order number.
         matches = [.. matches.DistinctBy(match => match.CustomerId ?? match.Key.Id)];
         var isAmbiguous = matches.Count(match => !match.NeedsCheck) > 1;
@@ -134,13 +141,14 @@ internal sealed class PersonEndpoints(
                 replies, one => new Confirmation(one.Service, one.Error is null ? clock.GetUtcNow() : null, one.Error));
             var entry = await requests.AddExportAsync(scope, confirmations, request.ReceivedAt, cancellation);
             var documents = replies.ToDictionary(one => one.Service, one => one.Items);
-            return outage ?? Results.Ok(new PersonExport(entry.Id, entry.RequestedAt, scope.CustomerId, documents));
+            return outage ?? Results.Ok(new PersonExport(
+                entry.Id, entry.RequestedAt, scope.CustomerId, ExportSummary.Write(documents), documents));
         },
         cancellation);
 
     private Task<IResult> PreviewErasure(PersonRequest request, CancellationToken cancellation) => WithPersonAsync(
         request,
-        async (key, isKnown) => (isKnown ? null : await CheckOtherServicesAsync(key, cancellation))
+        async (key, isKnown) => (isKnown ? null : await CheckErasableAsync(key, cancellation))
             ?? Results.Ok(await exporter.PreviewAsync(await scopes.ReadAsync(key, cancellation), cancellation)),
         cancellation);
 
@@ -155,7 +163,7 @@ internal sealed class PersonEndpoints(
 
             var refusal = isKnown ? null
                 : await reinstatements.FindErasuresAsync(key.Hashes, cancellation) is not [var earlier, ..]
-                    ? await CheckOtherServicesAsync(key, cancellation)
+                    ? await CheckErasableAsync(key, cancellation)
                 : await requests.FindAsync(key.Hashes, cancellation) is [{ Kind: PrivacyRequest.Reinstatement }, ..]
                     ? null
                 : Accepted(earlier);
@@ -200,6 +208,17 @@ internal sealed class PersonEndpoints(
             : FindOutage(replies, "No available service knows this person") ?? Unknown();
     }
 
+    private async Task<IResult?> CheckErasableAsync(PersonKey key, CancellationToken cancellation) =>
+        key.Address is not null && await exporter.HasMailToolsAsync(key.Id, cancellation)
+            ? null
+            : await CheckOtherServicesAsync(key, cancellation);
+
+    private PersonKey CreateKey(PersonRequest request)
+    {
+        var hashes = request.GetHashes(personal);
+        return new PersonKey(request.GetId() ?? $"guest-{hashes[0]}") { Hashes = hashes, Address = request.Email };
+    }
+
     // Calls the handler with the one person whom the request means, and with whether ingestion knows them.
     private async Task<IResult> WithPersonAsync(
         PersonRequest request, Func<PersonKey, bool, Task<IResult>> handle, CancellationToken cancellation)
@@ -207,13 +226,14 @@ internal sealed class PersonEndpoints(
         var matches = await people.FindAsync(request, cancellation);
         if (matches is [])
         {
-            var hashes = request.GetHashes(personal);
-            return await handle(new PersonKey(request.GetId() ?? $"guest-{hashes[0]}") { Hashes = hashes }, false);
+            return await handle(CreateKey(request), false);
         }
 
         var choices = matches.Select(one => one.CustomerId is { } id ? $"the customerId {id}" : "\"guest\": true");
-        return matches.Find(one => request.Guest ? one.CustomerId is null : !one.NeedsCheck) is { } match
-            ? await handle(match.Key, true)
+        var match = !request.Guest ? matches.Find(one => !one.NeedsCheck)
+            : matches.Find(one => DerivedIds.IsTyped(one.CustomerId)) ?? matches.Find(one => one.CustomerId is null);
+        return match is not null
+            ? await handle(match.Key with { Address = request.Email }, true)
             : Results.Problem(
                 title: "This could be someone else",
                 detail: $"Check who has asked, and then send {string.Join(" or ", choices)}.",
@@ -241,9 +261,11 @@ internal sealed record PersonSearchResult(
 /// <param name="RequestId">The export's id in the register.</param>
 /// <param name="ExportedAt">When the data was read.</param>
 /// <param name="CustomerId">The customer's current id. A guest has their browser's id or a generated one.</param>
+/// <param name="Summary">The main facts as plain text, for the person to read.</param>
 /// <param name="Services">The documents of each service. A list is empty if its service stores nothing.</param>
 internal sealed record PersonExport(
     Guid RequestId,
     DateTimeOffset ExportedAt,
     string CustomerId,
+    string Summary,
     IReadOnlyDictionary<string, IReadOnlyList<object>> Services);

@@ -21,7 +21,7 @@ internal sealed class PersonExporter(PersonScopeStore scopes, CustomerDataStore 
         {
             var paths = GetPaths(scope, scope.Ids, service == PrivacyServices.Fraud ? periods : scope.Visits, "export");
             var reply = await services.GetAsync<JsonElement>(service, paths, cancellation);
-            return new ServiceReply<object>(service, [.. reply.Items.DistinctBy(one => one.GetRawText())], reply.Error);
+            return new ServiceReply<object>(service, [.. reply.Items.DistinctBy(Identify)], reply.Error);
         }));
         return [new(PrivacyServices.Own, own is null ? [] : [CustomerResponse.From(own)]), .. others];
     }
@@ -38,6 +38,16 @@ internal sealed class PersonExporter(PersonScopeStore scopes, CustomerDataStore 
             fraud.Error is null ? fraud.Items.Sum(status => status.OpenCases) : null,
             holds is [] ? null : holds[0] with { Payments = holds.Sum(hold => hold.Payments) });
     }
+
+    /// <summary>Returns whether a connected mail tool may know a person whom no service knows.</summary>
+    public async Task<bool> HasMailToolsAsync(string id, CancellationToken cancellation) =>
+        (await services.GetAsync<ErasureStatus>(
+            PrivacyServices.Profiling, [PrivacyServices.GetPath(id, "erasure")], cancellation))
+        .Items is [{ HasMailTools: true }];
+
+    // Every id of a merged customer gives the same document, except for values that depend on the time of reading.
+    private static string Identify(JsonElement document) => string.Concat(document.EnumerateObject()
+        .Where(part => part.Name is not ("entities" or "predictions")).Select(part => part.Value.GetRawText()));
 
     private static IEnumerable<string> GetPaths(
         PersonScope scope, string[] ids, IEnumerable<BrowserPeriod> periods, string resource)

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ecom.Import.Customers;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.RawLog;
@@ -55,9 +56,12 @@ internal sealed class PersonReader(
         }
 
         var customers = await GuestStore.FindCustomersAsync(connection, id, cancellation);
-        return customers is [] && await GuestStore.ExistsAsync(connection, id, cancellation)
+        var buyers = await GuestStore.FindBuyersAsync(connection, id, cancellation);
+        var isGuest = customers is [] && (buyers is [var buyer] ? DerivedIds.IsTyped(buyer)
+            : buyers is [] && await GuestStore.ExistsAsync(connection, id, cancellation));
+        return isGuest
             ? [new(null, "browser", false, new PersonRequest { AnonymousId = id }, key)]
-            : customers.ConvertAll(customer => Suggest(customer, "browser"));
+            : [.. customers.Union(buyers).Select(customer => Suggest(customer, "browser"))];
     }
 
     // The first hash is that of the address itself.
@@ -181,7 +185,10 @@ internal sealed class PersonReader(
 
 /// <summary>A customer or guest whom a search found.</summary>
 /// <param name="CustomerId">The customer's current id, or null for a guest.</param>
-/// <param name="MatchedBy">"id", "email", "order", "browser", or "checkout" for an address typed there.</param>
+/// <param name="MatchedBy">
+/// "id", "email", "order", "browser", "checkout" for an address typed there, or "address" for one that only rejected
+/// events or a mail tool can have.
+/// </param>
 /// <param name="NeedsCheck">Whether this could be someone else, such as another user of the same browser.</param>
 /// <param name="Request">The body that selects this person in an export or erasure.</param>
 /// <param name="Key">What is known about the person.</param>

@@ -7,6 +7,7 @@ using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Imports;
 using Ecom.Ingestion.Orders;
 using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -64,7 +65,8 @@ internal sealed record CustomerResponse(
     IReadOnlyList<string> AnonymousIds,
     IReadOnlyList<OrderResponse> Orders,
     IReadOnlyList<ExportedRejection> Rejections,
-    IReadOnlyList<JsonElement> Events)
+    IReadOnlyList<JsonElement> Events,
+    CustomerContact? Contact)
 {
     public static CustomerResponse From(CustomerExport export) => new(
         export.Person.CustomerId, export.Person.Ids[1..], HashedKey.From(export.Person), export.UploadedRows,
@@ -74,5 +76,6 @@ internal sealed record CustomerResponse(
             {
                 e.EventId, e.Kind, e.OccurredAt, e.ReceivedAt, Body = JsonSerializer.Deserialize<JsonElement>(e.Body),
             },
-            JsonSerializerOptions.Web))]);
+            JsonSerializerOptions.Web))],
+        export.Contact);
 }

@@ -70,4 +70,11 @@ internal sealed record PrivacyRequest
 /// <param name="Name">The name of the service or destination.</param>
 /// <param name="ConfirmedAt">When it finished, or null if it has not.</param>
 /// <param name="Error">Why it has not finished. With a time, Ecom has stopped waiting for a destination.</param>
-internal sealed record Confirmation(string Name, DateTimeOffset? ConfirmedAt = null, string? Error = null);
+internal sealed record Confirmation(string Name, DateTimeOffset? ConfirmedAt = null, string? Error = null)
+{
+    /// <summary>The number of contacts that a mail tool has deleted.</summary>
+    public int? DeletedContacts { get; init; }
+
+    /// <summary>The number of contacts that were kept, because they have the person's id but another address.</summary>
+    public int? KeptContacts { get; init; }
+}

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Ingestion.Privacy;
 
-/// <summary>Finds disputes and rejected events that name nobody, but one of a person's orders or payments.</summary>
+/// <summary>Finds disputes and rejected events without a customer by a person's orders, payments or address.</summary>
 internal sealed record RelatedEventQuery(string[] Orders, string[] Payments)
 {
     // A dispute's key is its payment id and its reason.
@@ -19,12 +19,25 @@ internal sealed record RelatedEventQuery(string[] Orders, string[] Payments)
             and kind = 'PaymentDisputed' and subject = any(@Payments)
         """;
 
-    // A payload is whatever was sent, so its ids may be numbers and in camel case. Both expressions are indexed.
+    // A payload is whatever was sent, so its ids may be numbers and in camel case. All expressions are indexed.
     private const string Rejections = """
-        rejections where customer_id is null and anonymous_id is null and (
+        rejections
+        where customer_id is null and substring(payload from '"email": *"sealed:([0-9a-f]{32})') = any(@Emails)
+        or customer_id is null and anonymous_id is null and (
             substring(payload from '(?i)"order_?id": *("(?:[^"\\]|\\.)*"|[1-9][0-9]*)') = any(@OrdersAsJson)
             or substring(payload from '(?i)"payment_?id": *("(?:[^"\\]|\\.)*"|[1-9][0-9]*)') = any(@PaymentsAsJson))
         """;
+
+    private const string DeleteVendorIds = """
+        with orders as (
+            delete from connector_objects where key like 'order:%' and value = any(@OrdersAsJson)
+            returning connector_id, replace(key, 'order:', 'visit:') as visit)
+        delete from connector_objects
+        where connector_id = any(array(select connector_id from orders)) and key = any(array(select visit from orders))
+        """;
+
+    /// <summary>The hashes of the addresses that only the person has.</summary>
+    public string[] Emails { get; init; } = [];
 
     public string[] OrdersAsJson => [.. Orders.SelectMany(Spell)];
 
@@ -44,7 +57,7 @@ internal sealed record RelatedEventQuery(string[] Orders, string[] Payments)
     {
         var events = await connection.QueryLogAsync<int>($"delete from {Disputes} returning 1", this, cancellation);
         var rejected = await connection.QueryLogAsync<int>($"delete from {Rejections} returning 1", this, cancellation);
-        await connection.ExecuteAsync($"delete from {Keys}", this, cancellation);
+        await connection.ExecuteAsync($"delete from {Keys}; {DeleteVendorIds}", this, cancellation);
         return (events.Count, rejected.Count);
     }
 

@@ -45,7 +45,12 @@ internal sealed class RequestJob(
     private static Confirmation Combine(IGrouping<string, DestinationErasure> deletions) => new(
         deletions.Key,
         deletions.All(one => one.FinishedAt is not null) ? deletions.Max(one => one.FinishedAt) : null,
-        deletions.Select(one => one.Error).OfType<string>().FirstOrDefault());
+        deletions.Select(one => one.Error).OfType<string>().FirstOrDefault())
+    {
+        DeletedContacts = deletions.All(one => one.DeletedContacts is null) ? null
+            : deletions.Sum(one => one.DeletedContacts),
+        KeptContacts = deletions.Max(one => one.KeptContacts),
+    };
 
     private static PrivacyRequest Apply(PrivacyRequest request, ServiceReply<ErasureStatus> reply)
     {

@@ -131,6 +131,16 @@ internal sealed class RequestStore(
             .OrderByDescending(request => request.RequestedAt),
     ];
 
+    /// <summary>Returns the work of a customer's pending erasure, or null.</summary>
+    public async Task<RequestWork?> FindErasureAsync(string customerId, CancellationToken cancellation)
+    {
+        const string Sql = $"{Select} where hashes && array[@hash] and kind = 'erasure' and work is not null";
+
+        var hash = CustomerKey.HashId(personal, customerId);
+        return (await database.QueryAsync<Row>(Sql, new { hash }, cancellation))
+            .Select(row => Decrypt(row.Work!)).MaxBy(work => work?.EmailHashes.Length);
+    }
+
     /// <summary>Returns pending requests whose next attempt is due. Work that cannot be decrypted is null.</summary>
     public async Task<List<(PrivacyRequest Request, RequestWork? Work)>> ReadDueAsync(CancellationToken cancellation)
     {
@@ -245,4 +255,11 @@ internal sealed class RequestStore(
 }
 
 /// <summary>The ids that a pending request is about, and the messages that announced an erasure.</summary>
-internal sealed record RequestWork(string[] Ids, CustomerErased[] Messages);
+internal sealed record RequestWork(string[] Ids, CustomerErased[] Messages)
+{
+    /// <summary>The person's e-mail addresses, as far as they are known, for the deletion in mail tools.</summary>
+    public string[] Addresses { get; init; } = [];
+
+    /// <summary>The hashes of all of their e-mail addresses.</summary>
+    public string[] EmailHashes { get; init; } = [];
+}

@@ -1,4 +1,5 @@
 using Ecom.Ingestion.Connectors.Deliveries;
+using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.DataHealth;
 using Ecom.Storage.Jobs;
 using Microsoft.Extensions.Options;
@@ -10,6 +11,7 @@ internal sealed partial class RetentionJob(
     RetentionStore retention,
     DeliveryLogStore deliveries,
     SenderStore senders,
+    ContactStore contacts,
     IOptions<IngestionOptions> options,
     TimeProvider clock,
     Leases leases,
@@ -36,6 +38,7 @@ internal sealed partial class RetentionJob(
         }
 
         await senders.PruneAsync(cancellation);
+        await contacts.PruneAsync(cancellation);
         LogPruned(rejections, days.Count, pruned);
     }
 

@@ -8,11 +8,11 @@ using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Reads the e-mail address by which a privacy request finds an order, payment or subscriber.</summary>
+/// <summary>Reads the e-mail address of an order, payment or subscriber.</summary>
 internal static class BuyerEmail
 {
-    /// <summary>Returns the keyed hash, or null if there is no personal address.</summary>
-    public static string? ReadHash(Envelope envelope, object message, PersonalData personal)
+    /// <summary>Returns the key, or null if there is no personal address.</summary>
+    public static CustomerKey? ReadKey(Envelope envelope, object message, PersonalData personal)
     {
         // A public key could claim anyone's address.
         return message is CustomEvent { Name: "identify" } && !envelope.Receipt.IsPublic ? Read(envelope.Traits)
@@ -20,9 +20,9 @@ internal static class BuyerEmail
             : Read(envelope.Properties)
                 ?? (envelope.Context.IsObject("traits") ? Read(envelope.Context.Object("traits")) : null);
 
-        string? Read(Fields fields) => fields.Value("email") is { ValueKind: JsonValueKind.String } email
+        CustomerKey? Read(Fields fields) => fields.Value("email") is { ValueKind: JsonValueKind.String } email
             && CustomerKey.From(personal, CleanText.Clean(Fields.ToText(email)), null, null) is [var key]
-                ? key.ValueHash
+                ? key
                 : null;
     }
 }

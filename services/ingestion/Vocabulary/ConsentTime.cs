@@ -19,6 +19,12 @@ internal static partial class ConsentTime
     public static (DateTimeOffset At, DateTimeOffset Bound) Read(Fields entry, bool granted, Envelope envelope)
     {
         var receipt = EventClock.ToMicrosecond(envelope.Receipt.ReceivedAt);
+        if (entry.IsMissing("at") && granted && envelope.Context.Object("import").Flag("undated") is true)
+        {
+            entry.Fail(Reasons.TimestampInvalid, "at", "is missing, so this grant does not end an earlier withdrawal");
+            return (Min(envelope.OccurredAt, receipt), DateTimeOffset.UnixEpoch);
+        }
+
         if (entry.IsMissing("at"))
         {
             // A live event with an old timestamp may be late, or come from a clock that is behind.

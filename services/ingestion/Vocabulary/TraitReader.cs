@@ -119,16 +119,23 @@ internal sealed class TraitReader(IReadOnlyCollection<string> allowed, Shop? sho
             }
         }
 
-        if (address is null && !traits.IsMissing("address"))
+        var storesContacts = shop?.Description.StoreContacts is true;
+        if (address is null && !traits.IsMissing("address") && !storesContacts)
         {
             traits.Fail(Reasons.TraitNotKept, "address", "of an object, only country, region and city are kept");
         }
 
         dropped.AddRange(address?.Names().Where(name => !_places.Contains(name)).Select(name => (address, name)) ?? []);
+        dropped.RemoveAll(one => (one.Name == "contact" && one.Where.IsObject(one.Name))
+            || (storesContacts && ContactFields.Names.Contains(one.Name)));
         foreach (var (where, name) in dropped.Take(MaxReported))
         {
-            where.Fail(Reasons.TraitNotKept, name, ReferenceEquals(where, traits) && MayKeep(name)
-                ? "only traits that the setting Ingestion:Traits names are kept"
+            where.Fail(
+                Reasons.TraitNotKept,
+                name,
+                ContactFields.Names.Contains(name) ? "kept only with the setting Shop:StoreContacts"
+                : ReferenceEquals(where, traits) && MayKeep(name)
+                    ? "only traits that the setting Ingestion:Traits names are kept"
                 : "never kept");
         }
 

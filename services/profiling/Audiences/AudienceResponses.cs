@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Ecom.Contracts.Profiles;
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Profiles;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Profiling.Audiences;
 
@@ -46,6 +47,10 @@ internal sealed record FieldResponse(string Name, string Type, string Text, IRea
 internal sealed record AudienceMember
 {
     public required string CustomerId { get; init; }
+
+    /// <summary>The contact details, if an export has asked for them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CustomerContact? Contact { get; init; }
 
     /// <summary>The time at which the customer entered the audience. Null in a preview.</summary>
     public DateTimeOffset? EnteredAt { get; init; }

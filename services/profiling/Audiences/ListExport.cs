@@ -6,7 +6,8 @@ using Ecom.Shops;
 namespace Ecom.Profiling.Audiences;
 
 /// <summary>Streams the members of an audience or a campaign, with their predictions and products.</summary>
-internal sealed class ListExport(ListReader lists, NextProducts offers, MailingProducts mailings, Shop shop)
+internal sealed class ListExport(
+    ListReader lists, NextProducts offers, MailingProducts mailings, MemberContacts details, Shop shop)
 {
     private const int Concurrency = 8;
     private const int MaxProducts = 10;
@@ -43,7 +44,7 @@ internal sealed class ListExport(ListReader lists, NextProducts offers, MailingP
                 statusCode: StatusCodes.Status503ServiceUnavailable);
         }
 
-        await lists.AuditExportAsync(list, cancellation);
+        await lists.AuditExportAsync(list, content.Contacts, cancellation);
         var members = ReadAllAsync(list, content, cancellation);
         var unit = majorUnits ? (decimal)Math.Pow(10, shop.MinorDigits) : 1;
         return format == "csv"
@@ -65,10 +66,13 @@ internal sealed class ListExport(ListReader lists, NextProducts offers, MailingP
             var products = content.Products > 0
                 ? await mailings.ReadAsync([.. page.Select(one => one.CustomerId)], content.Products, cancellation)
                 : [];
+            var contacts =
+                content.Contacts ? await details.ReadAsync(page.Select(one => one.CustomerId), cancellation) : [];
             foreach (var batch in members.Chunk(Concurrency))
             {
                 var offered = await Task.WhenAll(batch.Select(async member => member with
                 {
+                    Contact = contacts.GetValueOrDefault(member.CustomerId),
                     Products = products.GetValueOrDefault(member.CustomerId),
                     NextProduct = content.NextProduct ? await offers.FindAsync(member.CustomerId, cancellation) : null,
                 }));
@@ -84,4 +88,4 @@ internal sealed class ListExport(ListReader lists, NextProducts offers, MailingP
 }
 
 /// <summary>What an export adds to each member's profile.</summary>
-internal sealed record ExportContent(bool Predictions, int Products, bool NextProduct = false);
+internal sealed record ExportContent(bool Predictions, int Products, bool NextProduct = false, bool Contacts = false);

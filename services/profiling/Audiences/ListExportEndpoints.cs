@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Storage.Audit;
@@ -21,29 +22,38 @@ internal static class ListExportEndpoints
             .Produces<AudienceMember>(contentType: "application/x-ndjson")
             .ProducesErrors(404, 409)
             .WithParameter("majorUnits", "Writes the amounts of a CSV file in major units, such as 12.5 for 1250.")
+            .WithParameter("contacts", "Adds each member's contact details. This needs the scope contacts.")
             .WithParameter("predictions", "Adds each member's predictions.")
             .WithParameter("products", "The number of recommended products for each member, from 0 to 10.")
             .RequireScope(Scopes.Read, Scopes.Marketing).Audited();
     }
 
-    private static Task<IResult> ExportAudience(
+    private static async Task<IResult> ExportAudience(
         Guid id,
         ListExport export,
+        MemberContacts details,
+        ClaimsPrincipal caller,
         CancellationToken cancellation,
         string format = "csv",
         bool nextProduct = false,
         bool majorUnits = false,
         bool predictions = false,
-        int products = 0) =>
-        export.StartAsync(id, format, majorUnits, new ExportContent(predictions, products, nextProduct), cancellation);
+        int products = 0,
+        bool contacts = false) =>
+        (contacts ? await details.CheckAsync(caller, cancellation) : null) ?? await export.StartAsync(
+            id, format, majorUnits, new ExportContent(predictions, products, nextProduct, contacts), cancellation);
 
-    private static Task<IResult> ExportCampaign(
+    private static async Task<IResult> ExportCampaign(
         Guid id,
         ListExport export,
+        MemberContacts details,
+        ClaimsPrincipal caller,
         CancellationToken cancellation,
         string format = "csv",
         bool majorUnits = true,
         bool predictions = true,
-        int products = 0) =>
-        export.StartAsync(id, format, majorUnits, new ExportContent(predictions, products), cancellation);
+        int products = 0,
+        bool contacts = false) =>
+        (contacts ? await details.CheckAsync(caller, cancellation) : null) ?? await export.StartAsync(
+            id, format, majorUnits, new ExportContent(predictions, products, Contacts: contacts), cancellation);
 }

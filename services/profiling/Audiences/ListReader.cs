@@ -73,12 +73,13 @@ internal sealed class ListReader(NpgsqlDataSource database, AudienceMemberStore 
         })];
     }
 
-    public async Task AuditExportAsync(ContactList list, CancellationToken cancellation)
+    public async Task AuditExportAsync(ContactList list, bool withContacts, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var members = await connection.ExecuteScalarAsync<long>(
             "select count(*) from list_members where list_id = @ListId", list, cancellation);
-        await connection.AuditAsync($"{list.Kind}:{list.ListId}", null, new { members }, cancellation);
+        object exported = withContacts ? new { members, withContacts } : new { members };
+        await connection.AuditAsync($"{list.Kind}:{list.ListId}", null, exported, cancellation);
     }
 }
 

@@ -28,6 +28,15 @@ internal sealed class MemberCsvResult(
         ("lastSeenAt", member => member.LastSeenAt),
     ];
 
+    private static readonly (string Header, Func<AudienceMember, object?> Value)[] _contactColumns =
+    [
+        ("email", member => member.Contact?.Email),
+        ("name", member => member.Contact?.Name),
+        ("phone", member => member.Contact?.Phone),
+        ("address", member => member.Contact?.Address),
+        ("contactError", member => member.Contact?.Error),
+    ];
+
     private static readonly (string Header, Func<AudienceMember, object?> Value)[] _productColumns =
     [
         ("productId", member => member.NextProduct?.ProductId),
@@ -60,6 +69,7 @@ internal sealed class MemberCsvResult(
         httpContext.Response.Headers.ContentDisposition = "attachment; filename=audience.csv";
 
         var columns = _columns.ToList();
+        columns.InsertRange(1, content.Contacts ? _contactColumns : []);
         columns.AddRange(content.Predictions ? _predictionColumns : []);
         columns.AddRange(content.NextProduct ? _productColumns : []);
         foreach (var number in Enumerable.Range(1, content.Products))

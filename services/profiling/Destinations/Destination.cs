@@ -34,6 +34,8 @@ internal sealed record Destination
 
     public int RecommendedProducts { get; init; } = 3;
 
+    public bool IsConsentSource { get; init; }
+
     public bool IsPaused { get; init; }
 
     public bool IsDeleting { get; init; }

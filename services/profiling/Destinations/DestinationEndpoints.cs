@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -64,7 +65,7 @@ internal sealed class DestinationEndpoints(
         await status.ReadAsync(id, cancellation) is [var found] ? TypedResults.Ok(found) : NotFound();
 
     private async Task<Results<Created<DestinationResponse>, ValidationProblem, ProblemHttpResult>> CreateDestination(
-        DestinationRequest request, CancellationToken cancellation)
+        DestinationRequest request, ClaimsPrincipal caller, CancellationToken cancellation)
     {
         var id = Guid.CreateVersion7();
         var empty = new Destination { DestinationId = id, Kind = request.Kind?.ToLowerInvariant() ?? "" };
@@ -73,7 +74,7 @@ internal sealed class DestinationEndpoints(
         {
             SigningSecret = secret is null ? null : cipher.Encrypt(secret),
         };
-        if (request.Validate(empty, created, network) is { Count: > 0 } errors)
+        if (request.Validate(empty, created, network, caller) is { Count: > 0 } errors)
         {
             return TypedResults.ValidationProblem(errors);
         }
@@ -86,7 +87,7 @@ internal sealed class DestinationEndpoints(
     }
 
     private async Task<Results<Ok<DestinationResponse>, ValidationProblem, ProblemHttpResult>> EditDestination(
-        Guid id, DestinationRequest request, CancellationToken cancellation)
+        Guid id, DestinationRequest request, ClaimsPrincipal caller, CancellationToken cancellation)
     {
         if (await store.FindAsync(id, cancellation) is not { } stored)
         {
@@ -94,7 +95,7 @@ internal sealed class DestinationEndpoints(
         }
 
         var changed = request.Apply(stored, cipher);
-        if (request.Validate(stored, changed, network) is { Count: > 0 } errors)
+        if (request.Validate(stored, changed, network, caller) is { Count: > 0 } errors)
         {
             return TypedResults.ValidationProblem(errors);
         }

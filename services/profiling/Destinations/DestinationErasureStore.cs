@@ -73,6 +73,15 @@ internal sealed class DestinationErasureStore(
             is [(var id, { } person)] ? (id, cipher.Decrypt<ErasedPerson>(person)) : null;
     }
 
+    /// <summary>Adds to the number of deleted contacts, so that a retry does not lose the earlier ones.</summary>
+    public Task CountAsync(long id, int deleted, int kept, CancellationToken cancellation) => database.ExecuteAsync(
+        """
+        update destination_erasures
+        set deleted_contacts = coalesce(deleted_contacts, 0) + @deleted, kept_contacts = @kept where erasure_id = @id
+        """,
+        new { id, deleted, kept },
+        cancellation);
+
     public Task FinishAsync(long id, CancellationToken cancellation) => database.ExecuteAsync(
         "update destination_erasures set finished_at = now(), person = null, error = null where erasure_id = @id",
         new { id },
@@ -86,16 +95,24 @@ internal sealed class DestinationErasureStore(
                     select min(f.error) from destination_failures f
                     where f.destination_id = e.destination_id and step in (
                         '{FailureStore.Key}', '{FailureStore.RateLimit}', '{FailureStore.Account}',
-                        '{FailureStore.Erasures}')) end
+                        '{FailureStore.Erasures}')) end,
+                deleted_contacts, kept_contacts
             from destination_erasures e left join destinations d using (destination_id)
             where id_hash = @hash order by destination_id, finished_at desc nulls first
             """;
+        const string HasMailTools =
+            "select exists (select from destinations where kind <> 'webhook' and (was_active or not is_paused))";
 
-        var rows = await database.QueryAsync<(string Name, DateTime? At, string? Error)>(
+        var rows = await database.QueryAsync<(string Name, DateTime? At, string? Error, int? Deleted, int? Kept)>(
             Sql, new { hash = Hash(subject.Id) }, cancellation);
         return status with
         {
-            Destinations = rows.ConvertAll(row => new DestinationErasure(row.Name, row.At, row.Error)),
+            Destinations = rows.ConvertAll(row => new DestinationErasure(row.Name, row.At, row.Error)
+            {
+                DeletedContacts = row.Deleted,
+                KeptContacts = row.Kept,
+            }),
+            HasMailTools = await database.ExecuteScalarAsync<bool>(HasMailTools, null, cancellation),
         };
     }
 

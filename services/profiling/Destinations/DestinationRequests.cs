@@ -1,6 +1,8 @@
 using System.ComponentModel.DataAnnotations;
+using System.Security.Claims;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Ecom.Hosting.Keys;
 using Ecom.Shops.Cleaning;
 using Ecom.Webhooks;
 
@@ -36,6 +38,9 @@ internal sealed partial record DestinationRequest
     /// <summary>The number of recommended products for each member, from 0 to 6. The default is 3.</summary>
     public int? RecommendedProducts { get; init; }
 
+    /// <summary>Whether subscribing in the tool grants marketing consent. Only an admin can set it.</summary>
+    public bool? IsConsentSource { get; init; }
+
     /// <summary>Whether to send nothing for now, not even removals and erasures.</summary>
     public bool? IsPaused { get; init; }
 
@@ -54,10 +59,12 @@ internal sealed partial record DestinationRequest
         KeyHeader = CleanText.Clean(KeyHeader) ?? stored.KeyHeader ?? (stored.IsWebhook ? "Authorization" : null),
         SendPredictions = SendPredictions ?? stored.SendPredictions,
         RecommendedProducts = RecommendedProducts ?? stored.RecommendedProducts,
+        IsConsentSource = IsConsentSource ?? stored.IsConsentSource,
         IsPaused = IsPaused ?? stored.IsPaused,
     };
 
-    public Dictionary<string, string[]> Validate(Destination stored, Destination changed, WebhookOptions network)
+    public Dictionary<string, string[]> Validate(
+        Destination stored, Destination changed, WebhookOptions network, ClaimsPrincipal caller)
     {
         if (stored.Kind is not (Destination.Klaviyo or Destination.Brevo or Destination.Webhook)
             || !stored.Kind.Equals(Kind ?? stored.Kind, StringComparison.OrdinalIgnoreCase))
@@ -76,10 +83,21 @@ internal sealed partial record DestinationRequest
                 : !changed.IsWebhook ? "Only a webhook has a header of your choice."
                 : HeaderName().IsMatch(changed.KeyHeader) ? null
                 : "Must be a header for a key, such as Authorization or X-Api-Key."),
+            ("isConsentSource", ValidateSource(stored, changed, caller)),
             ("recommendedProducts",
                 changed.RecommendedProducts is < 0 or > MaxProducts ? $"Must be between 0 and {MaxProducts}." : null),
         ];
         return errors.Where(one => one.Error is not null).ToDictionary(one => one.Field, one => new[] { one.Error! });
+    }
+
+    // Whoever chooses the tool's account or address could grant consent in anyone's name.
+    private static string? ValidateSource(Destination stored, Destination changed, ClaimsPrincipal caller)
+    {
+        var isRedirected = changed.IsConsentSource && (changed.Url != stored.Url || changed.ApiKey != stored.ApiKey);
+        return changed is { IsConsentSource: true, IsWebhook: true } ? "Only Klaviyo and Brevo report subscriptions."
+            : (isRedirected || changed.IsConsentSource != stored.IsConsentSource) && !caller.HasScope(Scopes.Admin)
+                ? "Only an administrator can choose a source of consent, or change its key or URL."
+            : null;
     }
 
     private string? ValidateKey(Destination stored, Destination changed) => ApiKey?.Trim() switch

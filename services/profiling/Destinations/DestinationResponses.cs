@@ -28,6 +28,9 @@ internal sealed record DestinationResponse
     /// <summary>The number of recommended products for each member.</summary>
     public required int RecommendedProducts { get; init; }
 
+    /// <summary>Whether subscribing in the tool grants marketing consent.</summary>
+    public required bool IsConsentSource { get; init; }
+
     /// <summary>Whether nothing is sent for now.</summary>
     public required bool IsPaused { get; init; }
 

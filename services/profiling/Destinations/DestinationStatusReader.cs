@@ -9,6 +9,7 @@ internal sealed class DestinationStatusReader(NpgsqlDataSource database)
 {
     private const string Destinations = $"""
         select destination_id, name, kind, url, key_header, send_predictions, recommended_products, is_paused,
+            is_consent_source,
             f.error, f.retry_at, contacts_read_at, created_at, pending_updates, pending_erasures,
             (select count(*) from destination_contacts c
              where c.destination_id = d.destination_id and unsubscribed_at is not null) as unsubscribed,

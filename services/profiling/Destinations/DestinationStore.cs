@@ -16,7 +16,7 @@ internal sealed class DestinationStore(NpgsqlDataSource database)
     {
         const string Sql = """
             select destination_id, kind, name, url, key_header, api_key, signing_secret, account_id, send_predictions,
-                recommended_products, is_paused, is_deleting, is_sync_requested,
+                recommended_products, is_paused, is_deleting, is_sync_requested, is_consent_source,
                 case when previous_secret_until > now() then previous_secret end as previous_secret,
                 verified_key is not distinct from api_key as is_key_verified,
                 all_contacts_read_at is not null as has_read_contacts
@@ -32,16 +32,16 @@ internal sealed class DestinationStore(NpgsqlDataSource database)
         var insert = $"""
             insert into destinations (
                 destination_id, name, kind, url, key_header, api_key, signing_secret, send_predictions,
-                recommended_products, is_paused)
+                recommended_products, is_paused, is_consent_source)
             select @DestinationId, @Name, @Kind, @Url, @KeyHeader, @ApiKey, @SigningSecret, @SendPredictions,
-                @RecommendedProducts, @IsPaused
+                @RecommendedProducts, @IsPaused, @IsConsentSource
             where (select count(*) from destinations) < {MaxDestinations}
             """;
         const string Update = """
             update destinations
             set name = @Name, url = @Url, key_header = @KeyHeader, api_key = @ApiKey, is_paused = @IsPaused,
                 send_predictions = @SendPredictions, recommended_products = @RecommendedProducts,
-                is_sync_requested = true, was_active = was_active or not is_paused
+                is_sync_requested = true, was_active = was_active or not is_paused, is_consent_source = @IsConsentSource
             where destination_id = @DestinationId
             """;
 
@@ -121,7 +121,7 @@ internal sealed class DestinationStore(NpgsqlDataSource database)
     private static object Describe(Destination one, bool hasNewKey) => new
     {
         one.Name, one.Kind, new Uri(one.Url).Host, one.KeyHeader, one.SendPredictions, one.RecommendedProducts,
-        one.IsPaused, hasNewKey,
+        one.IsPaused, one.IsConsentSource, hasNewKey,
     };
 
     private async Task<bool> ChangeAsync(

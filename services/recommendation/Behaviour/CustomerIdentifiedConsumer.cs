@@ -23,7 +23,9 @@ internal sealed class CustomerIdentifiedConsumer(
         var identified = context.Message;
         await objections.RecordAsync(identified, context.CancellationToken);
         HashSet<string> changed = [Visitor.Customer(identified.CustomerId)];
-        if (identified.AnonymousId is { } anonymousId)
+
+        // A guest who typed the customer's address must not get recommendations from their history.
+        if (identified is { AnonymousId: { } anonymousId, IsGuest: false })
         {
             changed.UnionWith(await links.AddAsync(
                 InboxEntry.From(context), identified.CustomerId, anonymousId, identified.IdentifiedAt,

@@ -27,12 +27,11 @@ internal sealed class OrderPlacedConsumer(
             return;
         }
 
-        var visitor = Visitor.From(order.CustomerId, order.AnonymousId);
         await outcomes.RecordAsync(OutcomeEvent.From(order), context.CancellationToken);
         await visitors.RecordAsync(VisitorUpdate.From(InboxEntry.From(context), order), context.CancellationToken);
 
         // Runs before the acknowledgement, also on redelivery, so that no response contains the purchased products.
-        if (visitor is not null)
+        foreach (var visitor in VisitorUpdate.GetBuyers(order))
         {
             await (order.Backfill
                 ? imported.AddAsync([visitor], context.CancellationToken)

@@ -23,15 +23,23 @@ internal sealed record VisitorUpdate(InboxEntry Message)
     /// </summary>
     public bool IsOnlyViews => Carts.Count == 0 && Interactions.All(entry => entry.IsView);
 
+    /// <summary>Returns who has bought. A guest's browser is not linked to the customer, so it counts too.</summary>
+    public static string[] GetBuyers(OrderPlaced order) =>
+        Visitor.From(order.CustomerId, order.AnonymousId) is not { } buyer ? []
+        : order is { IsGuest: true, AnonymousId: { } browser } ? [buyer, Visitor.Anonymous(browser)]
+        : [buyer];
+
     public static VisitorUpdate From(InboxEntry message, OrderPlaced order)
     {
         var basket = Basket.From(order);
         return new VisitorUpdate(message)
         {
-            Interactions = basket.Visitor is not { } visitor
-                ? []
-                : [.. basket.Products.Select(id =>
-                    new ProductInteraction(visitor, id, ProductAction.Bought, order.PlacedAt))],
+            Interactions =
+            [
+                .. from visitor in GetBuyers(order)
+                   from id in basket.Products
+                   select new ProductInteraction(visitor, id, ProductAction.Bought, order.PlacedAt),
+            ],
             Days = [.. order.Lines.Select(line => new ProductDay(line.ProductId, basket.Day) { Orders = 1 })],
             Basket = basket,
             Sold = order.Backfill ? [] : SoldUnitsRow.From(order),

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.Contracts.Customers;
 
 /// <summary>
@@ -14,6 +16,13 @@ public sealed record CustomerIdentified
 
     /// <summary>The browser id that belongs to the customer; null if only traits changed.</summary>
     public string? AnonymousId { get; init; }
+
+    /// <summary>
+    /// True if the browser's user only typed the customer's address at a checkout. Don't trust the browser, and don't
+    /// show it the customer's history.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGuest { get; init; }
 
     /// <summary>
     /// The id of a customer who was merged into this one; otherwise null. Its data, and messages that still arrive for

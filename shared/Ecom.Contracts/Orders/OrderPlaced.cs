@@ -18,6 +18,12 @@ public sealed record OrderPlaced
     /// <summary>The browser id; null if not provided.</summary>
     public string? AnonymousId { get; init; }
 
+    /// <summary>
+    /// True if the browser's user typed the customer's address without signing in. It proves nothing about them.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGuest { get; init; }
+
     /// <summary>1 to 2,000 lines; a product appears in at most one line.</summary>
     public required IReadOnlyList<OrderLine> Lines { get; init; }
 

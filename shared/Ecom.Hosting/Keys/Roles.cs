@@ -24,6 +24,9 @@ public static class Roles
     /// <summary>Keeps the system running and handles privacy requests.</summary>
     public const string Ops = "ops";
 
+    /// <summary>Looks up customers, and sees their contact details.</summary>
+    public const string Support = "support";
+
     /// <summary>Does everything, and manages people, keys and settings.</summary>
     public const string Admin = "admin";
 
@@ -36,6 +39,7 @@ public static class Roles
         [Merchandiser] = [Scopes.View, Scopes.Merchandising],
         [Scientist] = [Scopes.View, Scopes.Models],
         [Ops] = [Scopes.View, Scopes.System, Scopes.Privacy, Scopes.Customers],
+        [Support] = [Scopes.View, Scopes.Customers, Scopes.Contacts],
         [Admin] = [Scopes.Admin],
     };
 

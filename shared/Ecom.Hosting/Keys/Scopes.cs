@@ -41,6 +41,9 @@ public static class Scopes
     /// <summary>Find individual customers and read their profiles.</summary>
     public const string Customers = "customers";
 
+    /// <summary>Read and search the names, addresses and phone numbers of customers.</summary>
+    public const string Contacts = "contacts";
+
     /// <summary>Change purchase orders, suppliers, promotions, prices and forecasts.</summary>
     public const string Planning = "planning";
 
@@ -74,7 +77,7 @@ public static class Scopes
     public static IReadOnlyList<string> All { get; } =
     [
         Ingest, Collect, Read, Assess, Fraud, Ops, Recommend, View, Customers, Planning, Marketing, Merchandising,
-        Models, System, Privacy, Telemetry, Service, Admin,
+        Models, System, Privacy, Contacts, Telemetry, Service, Admin,
     ];
 
     /// <summary>Returns whether the caller has the scope or admin.</summary>

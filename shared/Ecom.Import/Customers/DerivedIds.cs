@@ -10,7 +10,10 @@ public static partial class DerivedIds
     /// <summary>
     /// Matches every derived id, in .NET and in PostgreSQL. "cus_" followed by a ULID is an account id of Medusa.
     /// </summary>
-    public const string Pattern = "^((email|phone)-[0-9a-f]{32}|cus_(?![0-9A-Z]{26}$).+)$";
+    public const string Pattern = "^((email|phone|guest-email)-[0-9a-f]{32}|cus_(?![0-9A-Z]{26}$).+)$";
+
+    /// <summary>Starts the id that ingestion gives a guest. The keyed hash of their address follows.</summary>
+    public const string GuestPrefix = "guest-email-";
 
     /// <summary>Returns the id for an e-mail address, or null for a placeholder such as noemail@shop.com.</summary>
     public static string? FromEmail(string email)
@@ -30,6 +33,10 @@ public static partial class DerivedIds
 
     /// <summary>Returns whether an id has the form of a derived one. Every other id is an account id.</summary>
     public static bool IsDerived(string id) => Derived().IsMatch(id);
+
+    /// <summary>Returns whether an id comes from an address or number, which anyone can type at a checkout.</summary>
+    public static bool IsTyped(string? id) =>
+        id is not null && !id.StartsWith("cus_", StringComparison.Ordinal) && IsDerived(id);
 
     /// <summary>Returns whether an identify event shows that a "cus_…" id is one of the shop's own accounts.</summary>
     /// <remarks>Stripe's payments repeat the id as the payment customer id, and its lists have long ids.</remarks>

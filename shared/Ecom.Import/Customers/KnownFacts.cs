@@ -37,6 +37,7 @@ public sealed class KnownFacts : IDisposable
             traits["marketing"] = "no";
         }
 
+        AddContact(traits, rows);
         var table = rows[0].Table;
         var isUnsubscribed = rows[0].Kind == RecordKind.Customers && traits.GetValueOrDefault("marketing") == "no";
         _facts.Add(new PersonFacts(id, at, table.Mapping.Source ?? table.Mapping.Name, traits)
@@ -85,6 +86,25 @@ public sealed class KnownFacts : IDisposable
             : exportedAt;
     }
 
+    private static void AddContact(Dictionary<string, string> traits, IReadOnlyList<Record> rows)
+    {
+        var isList = rows[0].Kind == RecordKind.Customers;
+        var surname = rows.First("buyerName") is null && rows.First("firstName") is null && isList
+            ? Targets.Name
+            : "buyerName";
+        Add("name", " ", ["firstName", surname]);
+        Add("address", ", ", rows.First("street") is null ? [] : ["street", "postcode", "city", "region", "country"]);
+        traits[$"{PersonFacts.Contact}typed"] = isList ? "false" : "true";
+
+        void Add(string name, string separator, string[] parts)
+        {
+            if (string.Join(separator, parts.Select(part => rows.First(part)).OfType<string>()) is not "" and var text)
+            {
+                traits[PersonFacts.Contact + name] = text;
+            }
+        }
+    }
+
     private static bool IsTrait(string field) =>
         _traitFields.Contains(field) || field.StartsWith(Targets.Trait, StringComparison.Ordinal);
 
@@ -92,6 +112,7 @@ public sealed class KnownFacts : IDisposable
     {
         "registered" or "marketingTime" => rows.Time(field, new RowErrors())?.ToString("O"),
         BirthDates.Field => BirthDates.Read(rows.With(field)),
+        "marketing" when rows.First(field) is PersonFacts.Unconfirmed => PersonFacts.Unconfirmed,
         "marketing" => rows.With(field)?.Flag(field) switch { true => "yes", false => "no", null => null },
         _ => SharedContacts.FindOwn(rows, field),
     };

@@ -73,7 +73,11 @@ public sealed class People : IDisposable
             Session = rows.First("session"),
             Device = rows.First("device"),
             Ip = rows.First("ip"),
-            Context = OptionalFields.ReadContext(rows),
+
+            // Shopify gives an order to the customer with its address, whether or not the buyer signed in.
+            Context = visitor is not null && rows[0].Table.Mapping.Source == "shopify"
+                ? [.. OptionalFields.ReadContext(rows), new("checkout", "guest", "true")]
+                : OptionalFields.ReadContext(rows),
         };
     }
 

@@ -12,6 +12,15 @@ namespace Ecom.Import.Customers;
 /// <param name="Fields">Values by field.</param>
 public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Dictionary<string, string> Fields)
 {
+    /// <summary>Ends the source of a consent that its system has never had, or has not seen confirmed.</summary>
+    public const string NotSubscribed = ": not subscribed";
+
+    /// <summary>The value of the field "marketing" for such a consent.</summary>
+    internal const string Unconfirmed = "unconfirmed";
+
+    /// <summary>Starts the fields of contact details, which are no part of the message id.</summary>
+    internal const string Contact = "contact.";
+
     /// <summary>
     /// The date of a customer list that shows no marketing consent, or the default value. A list shows the state at its
     /// export, which is later than any time in its rows.
@@ -82,8 +91,9 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
     /// <summary>Creates an identify event.</summary>
     public PreparedEvent ToEvent(EventJson json, DateTimeOffset defaultTime)
     {
-        var lines = Fields.OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
-        if (Fields.GetValueOrDefault("marketing") == "no")
+        var lines = Fields.Where(fact => !IsContact(fact))
+            .OrderBy(fact => fact.Key, StringComparer.Ordinal).Select(fact => $"{fact.Key}={fact.Value}");
+        if (Fields.GetValueOrDefault("marketing") is "no" or Unconfirmed)
         {
             // Otherwise a second withdrawal, after a grant, would be dropped as a duplicate of the first.
             lines = lines.Append($"{At.UtcTicks} {UnsubscribedAt.UtcTicks}");
@@ -94,9 +104,27 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
             new Actor { Customer = Id, Context = At == default ? [new("import", "undated", "true")] : [] }, Write);
     }
 
+    private static bool IsContact(KeyValuePair<string, string> fact) =>
+        fact.Key.StartsWith(Contact, StringComparison.Ordinal);
+
+    private void WriteContact(Utf8JsonWriter json)
+    {
+        if (Fields.Count(IsContact) > 1 || Fields.ContainsKey("phone"))
+        {
+            json.WriteStartObject("contact");
+            foreach (var (field, value) in Fields.Where(IsContact))
+            {
+                json.WriteString(field[Contact.Length..], value);
+            }
+
+            json.WriteEndObject();
+        }
+    }
+
     private void Write(Utf8JsonWriter json)
     {
-        foreach (var (field, value) in Fields)
+        WriteContact(json);
+        foreach (var (field, value) in Fields.Where(fact => !IsContact(fact)))
         {
             switch (field)
             {
@@ -114,6 +142,7 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
                         EventJson.Write(json, "at", Fields.GetValueOrDefault("marketingTime"));
                     }
 
+                    json.WriteString("source", value == Unconfirmed ? Source + NotSubscribed : Source);
                     json.WriteEndObject();
                     json.WriteEndArray();
                     break;

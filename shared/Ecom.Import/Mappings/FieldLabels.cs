@@ -11,7 +11,7 @@ public static class FieldLabels
         [Targets.LinePrice] = "Line total", [Targets.Discount] = "Order discount", [Targets.Type] = "Row type",
         [Targets.DiscountPercent] = "Discount in percent", [Targets.Group] = "Parent product",
         [Targets.Payment] = "Payment id", [Targets.Returned] = "Returned quantity", ["total"] = "Order total",
-        ["refunded"] = "Refunded amount", ["cost"] = "Unit cost",
+        ["refunded"] = "Refunded amount", ["cost"] = "Unit cost", ["buyerName"] = "Last or full name",
         ["registered"] = "Registration date", ["marketing"] = "Marketing consent", ["session"] = "Session id",
         ["active"] = "For sale", ["query"] = "Search term", ["ip"] = "IP address", ["url"] = "URL",
     };
@@ -28,7 +28,8 @@ public static class FieldLabels
             + "discount lineDiscount lineDiscountPercent refunded returned cancelled shipping phone currency country "
             + "category brand",
         RecordKind.Products => "product name price cost stock location category brand group active currency",
-        RecordKind.Customers => "customer email phone country region city gender birthday registered marketing",
+        RecordKind.Customers => "customer email phone country region city gender birthday registered marketing "
+            + "firstName buyerName street postcode",
         RecordKind.Payments => "payment time amount currency order customer email",
         RecordKind.Other => "",
         _ => "event time customer visitor session product order quantity price currency category brand rating query",

@@ -260,7 +260,7 @@ public sealed class MappedTable
 
             var isBroken = Table.HasInvalidCharacters && value.Contains('\ufffd');
             if (field.IsOptional ? isBroken || value.Length > OptionalFields.MaxLength
-                : isBroken && field.Target is "description" or "buyerName")
+                : isBroken && field.Target is "description" or "buyerName" or "firstName" or "street" or "postcode")
             {
                 Ignore(field.Target);
                 continue;

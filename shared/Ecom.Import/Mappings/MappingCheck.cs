@@ -14,7 +14,7 @@ public static class MappingCheck
         [Targets.Type] = ["sale", "none", "refund"],
         ["active"] = ["yes", "no"],
         ["available"] = ["yes", "no"],
-        ["marketing"] = ["yes", "no"],
+        ["marketing"] = ["yes", "no", "unconfirmed"],
         ["succeeded"] = ["yes", "no"],
         ["disputed"] = ["yes", "no"],
     };

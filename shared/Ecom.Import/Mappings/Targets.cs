@@ -92,7 +92,7 @@ public static class Targets
         Refunds, Test, VariantId, PaymentCustomer, "paymentMethod", "paymentReference", "captured", "refund", "shipped",
         "browser", "categories", "description", "image", "link", "tracked", "groupName", "groupImage",
         "option1", "option2", "option3", "option1Name", "option2Name", "option3Name", "buyerName", IsReturn, Location,
-        "variants", "unsubscribed",
+        "variants", "unsubscribed", "firstName", "street", "postcode",
     ];
 
     private static readonly HashSet<string> _numbers = new(StringComparer.Ordinal)

@@ -29,4 +29,10 @@ public enum PersonalKind
 
     /// <summary>The signature inside a seal.</summary>
     Seal,
+
+    /// <summary>The id of a message, which may contain the id of a customer.</summary>
+    Message,
+
+    /// <summary>One word of a name, in lower case and without accents.</summary>
+    Name,
 }

@@ -19,6 +19,9 @@ public sealed record ErasureStatus(DateTimeOffset? FinishedAt)
     /// <summary>The deletions in connected tools. Only profiling reports them.</summary>
     public IReadOnlyList<DestinationErasure>? Destinations { get; init; }
 
+    /// <summary>Whether an erasure would reach a mail tool. Only profiling reports it.</summary>
+    public bool? HasMailTools { get; init; }
+
     /// <summary>What the erasure has kept. Only fraud reports it.</summary>
     public LegalHold? LegalHold { get; init; }
 
@@ -33,7 +36,14 @@ public sealed record ErasureStatus(DateTimeOffset? FinishedAt)
 /// <param name="Name">The destination's name.</param>
 /// <param name="FinishedAt">When the tool accepted the deletion, or null if it has not.</param>
 /// <param name="Error">Why the last attempt failed.</param>
-public sealed record DestinationErasure(string Name, DateTimeOffset? FinishedAt, string? Error);
+public sealed record DestinationErasure(string Name, DateTimeOffset? FinishedAt, string? Error)
+{
+    /// <summary>The number of contacts that a mail tool has deleted.</summary>
+    public int? DeletedContacts { get; init; }
+
+    /// <summary>The number of contacts that were kept, because they have the person's id but another address.</summary>
+    public int? KeptContacts { get; init; }
+}
 
 /// <summary>Evidence of fraud that is kept in spite of an erasure.</summary>
 /// <param name="Until">When the evidence is deleted.</param>

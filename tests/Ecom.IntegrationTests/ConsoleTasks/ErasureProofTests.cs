@@ -1,10 +1,15 @@
+using System.Collections.Concurrent;
 using System.Net;
+using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Services;
 using Ecom.Console.Api;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
+using RabbitMQ.Client;
+using RabbitMQ.Client.Events;
 using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
@@ -19,7 +24,7 @@ public sealed class ErasureProofTests(DemoShop shop)
     private static readonly Dictionary<string, string> _exported = new()
     {
         ["ingestion"] = "customer browser session device city form page search property order coupon payment refund "
-            + "dispute rejected unreadable",
+            + "dispute rejected unreadable name email phone street",
         ["feature-store"] = "customer browser session device order coupon payment",
         ["recommendation"] = "customer search order",
         ["profiling"] = "customer city form search property order coupon",
@@ -45,6 +50,8 @@ public sealed class ErasureProofTests(DemoShop shop)
     public async Task Everything_is_exported_and_an_erasure_leaves_only_what_the_manual_lists()
     {
         var (customer, fraudster) = (new MarkedCustomer(shop), new MarkedCustomer(shop));
+        var messages = new ConcurrentQueue<string>();
+        await using var broker = await ListenAsync(messages);
         await Task.WhenAll(customer.CreateAsync(isFraud: false), fraudster.CreateAsync(isFraud: true));
         var stored = new StoredValues(shop, customer, fraudster);
 
@@ -53,7 +60,11 @@ public sealed class ErasureProofTests(DemoShop shop)
         IEnumerable<(string Place, string Name)> before = [];
         await AssertNoneAsync(
             "Not found", seconds: 15, async () => _stored.Except(before = (await stored.FindAsync())[customer]));
-        Assert.Equal(["card", "email", "street"], customer.Values.Keys.Except(before.Select(one => one.Name)).Order());
+        var absent = customer.Values.Keys.Except(before.Select(one => one.Name));
+        Assert.Equal(["card", "email", "name", "phone", "street"], absent.Where(name => !IsPlainHash(name)).Order());
+        Assert.Equal(["plain SHA-256 of address"], before.Select(one => one.Name).Where(IsPlainHash).Distinct());
+        Assert.Contains(messages, text => text.Contains(customer.Values["city"], StringComparison.Ordinal));
+        Assert.DoesNotMatch(string.Join('|', absent.Select(name => customer.Values[name])), string.Concat(messages));
         Assert.DoesNotContain(before, one => one is ("console.spans", "customer" or "browser"));
 
         await Task.WhenAll(EraseAsync(customer), EraseAsync(fraudster));
@@ -106,6 +117,8 @@ public sealed class ErasureProofTests(DemoShop shop)
         }
     }
 
+    private static bool IsPlainHash(string name) => name.StartsWith("plain ", StringComparison.Ordinal);
+
     // Reads rows such as "| Order ids | `profiling.orders`, `forecasting.order_lines` |".
     private static IEnumerable<(string Place, string Name)> ReadListed() =>
         from row in Regex.Matches(_manual, @"^\| (\w+(?= ids)|[\w-]+ hash).*", RegexOptions.Multiline)
@@ -116,6 +129,27 @@ public sealed class ErasureProofTests(DemoShop shop)
     private static Task<string> AssertNoneAsync(
         string fault, int seconds, Func<Task<IEnumerable<(string, string)>>> find) =>
         Eventually.ReadAsync(async () => fault + string.Concat(await find()), text => text == fault, seconds);
+
+    // Copies what ingestion's subscribers receive.
+    private async Task<IConnection> ListenAsync(ConcurrentQueue<string> messages)
+    {
+        var broker = new ConnectionFactory { Uri = new RabbitMqServer(shop.Instance, management: false).Address };
+        var connection = await broker.CreateConnectionAsync();
+        var consumer = new AsyncEventingBasicConsumer(await connection.CreateChannelAsync());
+        consumer.ReceivedAsync += (_, message) =>
+        {
+            messages.Enqueue(Encoding.UTF8.GetString(message.Body.Span));
+            return Task.CompletedTask;
+        };
+        var queue = await consumer.Channel.QueueDeclareAsync();
+        foreach (var exchange in Subscribers.GetQueues("ingestion"))
+        {
+            await consumer.Channel.QueueBindAsync(queue, exchange, "");
+        }
+
+        await consumer.Channel.BasicConsumeAsync(queue, autoAck: true, consumer);
+        return connection;
+    }
 
     private async Task AssertExportedAsync(MarkedCustomer customer) => await AssertNoneAsync("Missing", 60, async () =>
     {

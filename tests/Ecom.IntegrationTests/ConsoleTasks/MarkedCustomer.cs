@@ -1,7 +1,12 @@
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
+using Ecom.Import.Customers;
+using Ecom.IntegrationTests.Connectors;
 using Ecom.Testing;
 using RabbitMQ.Client;
 using Xunit;
@@ -28,12 +33,14 @@ internal sealed class MarkedCustomer(DemoShop shop)
     /// <summary>The name of the customer's audience and campaign.</summary>
     public string ListName { get; } = DemoShop.NewId("Region");
 
-    private string Email => $"{this["email"]}@example.com";
+    private string Email => $"{this["email"]}@{this["domain"]}.example";
 
     private string this[string name] => Values[name] = _mark + name;
 
     public async Task CreateAsync(bool isFraud)
     {
+        await _api.PutAsync(
+            "ingestion", "/v1/shop", (await _api.GetAsync("ingestion", "/v1/shop")).With("storeContacts", true));
         await BrowseAsync();
         await BuyAsync();
         await CallAsync("fraud", "labels", new { paymentId = this["payment"], fraud = isFraud });
@@ -58,6 +65,20 @@ internal sealed class MarkedCustomer(DemoShop shop)
         };
         var scopeLogs = new[] { new { logRecords = new[] { log } } };
         await _api.PostAsync("console", "/v1/logs", new { resourceLogs = new[] { new { scopeLogs } } });
+        await CallAsync("ingestion", "customers/contacts", new { customerIds = new[] { Id } });
+        AddPlainHashes();
+    }
+
+    // Ids keep only the start of a hash.
+    [SuppressMessage("Security", "CA5351", Justification = "The test searches for hashes that must not be stored.")]
+    private void AddPlainHashes()
+    {
+        foreach (var (name, value) in Values.Append(new("address", Email)).ToArray())
+        {
+            var bytes = Encoding.UTF8.GetBytes(value);
+            Values[$"plain SHA-256 of {name}"] = Convert.ToHexStringLower(SHA256.HashData(bytes))[..16];
+            Values[$"plain MD5 of {name}"] = Convert.ToHexStringLower(MD5.HashData(bytes))[..16];
+        }
     }
 
     private async Task BrowseAsync()
@@ -72,7 +93,12 @@ internal sealed class MarkedCustomer(DemoShop shop)
                 type = "identify",
                 userId = Id,
                 anonymousId = this["browser"],
-                traits = new { Email, city = this["city"], region = ListName, consents },
+                messageId = $"identify-{Id}",
+                traits = new
+                {
+                    Email, name = this["name"], phone = this["phone"], address = $"1 {this["street"]} Road",
+                    city = this["city"], region = ListName, consents,
+                },
             },
             Track("Quiz Answered", new { answer = this["property"] }));
 
@@ -120,6 +146,12 @@ internal sealed class MarkedCustomer(DemoShop shop)
         await Eventually.ReadAsync(
             () => _api.GetAsync("fraud", $"/v1/customers/{Id}/export"), data => data["labels"]!.AsArray().Count > 1);
         await CallAsync("fraud", "cases", new { caseId = Guid.NewGuid(), customerId = Id, note = this["note"] });
+        await CallAsync(
+            "fraud", "cases", new { caseId = Guid.NewGuid(), deviceId = this["device"], note = this["remark"] });
+
+        // An import names a guest, and their messages, by a plain hash of their address.
+        var derived = DerivedIds.FromEmail(Email);
+        await SendAsync(new { type = "identify", userId = derived, messageId = $"orders-{derived}" });
 
         var events = (await CallAsync("ingestion", $"customers/{Id}/export"))["events"]!.AsArray();
         var paid = events.Single(one => $"{one!["kind"]}" == "PaymentAttempted")!["body"]!;

@@ -65,6 +65,7 @@ public sealed class BrevoMock : MailToolMock
             id = ReadNumber(one.Id, 0),
             one.Email,
             emailBlacklisted = one.UnsubscribedAt is not null,
+            createdAt = one.SubscribedAt,
             modifiedAt = GetModifiedAt(one).ToOffset(TimeSpan.FromHours(1)),
             listIds = one.Lists.Keys.Select(list => ReadNumber(list, 0)),
             attributes = new Dictionary<string, string?> { ["EXT_ID"] = one.ExternalId },
@@ -129,8 +130,9 @@ public sealed class BrevoMock : MailToolMock
 
     private IResult UseContact(MockRequest request, string id, string? type)
     {
-        Assert.True(type is "ext_id" or "contact_id");
-        if (Contacts.Values.FirstOrDefault(one => (type == "ext_id" ? one.ExternalId : one.Id) == id) is not { } found)
+        Assert.True(type is "ext_id" or "contact_id" or "email_id");
+        string? Read(MockContact one) => type == "ext_id" ? one.ExternalId : type == "email_id" ? one.Email : one.Id;
+        if (Contacts.Values.FirstOrDefault(one => Read(one) == id) is not { } found)
         {
             return Fail(404, "document_not_found");
         }

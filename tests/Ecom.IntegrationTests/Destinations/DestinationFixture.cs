@@ -66,6 +66,7 @@ public abstract class DestinationFixture(Backends backends) : ProfilingFixture(b
             {
                 ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("ingestion")).ConnectionString,
                 ["ConnectionStrings:RabbitMq"] = settings["ConnectionStrings:RabbitMq"],
+                ["Keys:Own"] = ServiceHost.GetKey("admin"),
             });
         settings["Services:Ingestion"] = Intake.Address.ToString();
         settings["Profiling:Destinations:PollInterval"] = "00:00:01";

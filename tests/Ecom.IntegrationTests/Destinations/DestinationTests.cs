@@ -1,8 +1,11 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Net.Http.Json;
+using Ecom.Ingestion.Events;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -58,6 +61,78 @@ public sealed class DestinationTests(Backends backends) : DestinationFixture(bac
         Assert.DoesNotMatch($"(?i)(bob|quoted|contact[0-9]+)(@|%40)mail|{Tools[0].ApiKey}", string.Join('\n', kept));
         Assert.Contains(">late<", tables, StringComparison.Ordinal);
         Assert.DoesNotContain(">dora<", tables, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_tool_that_an_admin_made_the_source_grants_withdraws_and_grants_again()
+    {
+        var subscribedAt = DateTimeOffset.UtcNow.AddDays(-3);
+        foreach (var tool in Vendors)
+        {
+            foreach (var (name, granted) in new (string, bool?)[] { (tool.Kind, null), ($"left-{tool.Kind}", false) })
+            {
+                var consents = granted is null ? null : new { marketing = granted };
+                await IdentifyAsync(new { email = $"{name}@mail.example", country = "FR", consents }, name);
+                var contact = tool.AddContact(null, $"{name}@mail.example");
+                (contact.SubscribedAt, contact.Lists[tool.AddList(name)]) = (subscribedAt, true);
+            }
+        }
+
+        await Eventually.BeTrueAsync(async () => await CountAsync("profiles") == 4);
+        await ConnectAsync();
+        await SyncNowAsync();
+        Assert.Equal(0, await CountAsync("consents where granted"));
+        await SendAsync($"PUT {Paths[Tools[2]]}", new { isConsentSource = true }, 400);
+        using var ops = Service.CreateClient("ops");
+
+        await Task.WhenAll(Vendors.Select(async tool =>
+        {
+            using var refused = await ops.PutAsJsonAsync(Paths[tool], new { isConsentSource = true });
+            Assert.Matches("Only an administrator", await refused.Content.ReadAsStringAsync());
+            await SendAsync($"PUT {Paths[tool]}", new { isConsentSource = true });
+            await WaitForMembersAsync([tool], tool.Kind);
+            tool.Find(tool.Kind)!.UnsubscribedAt = DateTimeOffset.UtcNow;
+            await WaitForMembersAsync([tool]);
+            tool.Find(tool.Kind)!.UnsubscribedAt = null;
+            await WaitForMembersAsync([tool], tool.Kind);
+        }));
+
+        Assert.Equal(2, await CountAsync("consents where granted and source = customer_id"));
+    }
+
+    [Fact]
+    public async Task An_erasure_deletes_by_address_spares_strangers_and_counts_the_contacts()
+    {
+        await JoinAsync("own@mail.example", "17");
+        await JoinAsync("other@mail.example", "18");
+        await JoinAsync(null, "19");
+        await Eventually.BeTrueAsync(async () => await CountAsync("profiles") == 3);
+        foreach (var tool in Vendors)
+        {
+            tool.AddContact("17", "stranger@mail.example");
+            tool.AddContact("19", "other@mail.example");
+            tool.AddContact(null, "own@mail.example");
+            tool.AddContact(null, "reader@mail.example");
+        }
+
+        await ConnectAsync();
+        await SyncNowAsync();
+        Intake.Services.GetRequiredService<IConfiguration>()["Services:Profiling"] = $"{Service.Address}";
+
+        Assert.Equal("1 1", await EraseAsync(new { customerId = "17" }));
+        Assert.Equal("0 1", await EraseAsync(new { customerId = "19" }));
+        Assert.Equal("1 0", await EraseAsync(new { email = "Reader@mail.example" }));
+        Assert.All(Vendors, tool => Assert.Equal(["17", "19"], tool.Contacts.Values.Select(one => one.Name).Order()));
+
+        async Task<string> EraseAsync(object person)
+        {
+            var path = $"GET /v1/privacy/requests/{(await IngestAsync("/v1/privacy/erasures", person))["id"]}";
+            var tools = await Eventually.ReadAsync(
+                async () => (await SendAsync(Intake, path, null, 0))["destinations"]!.AsArray(),
+                all => all.Count == Tools.Length && all.All(one => one!["confirmedAt"] is not null));
+            return tools.Where(one => $"{one!["name"]}" != "webhook")
+                .Select(one => $"{one!["deletedContacts"]} {one["keptContacts"]}").Distinct().Single();
+        }
     }
 
     // Ingestion's tables include the log of all messages that it has published.

@@ -65,7 +65,11 @@ public sealed class KlaviyoMock : MailToolMock
     {
         var at = contact.UnsubscribedAt;
         object[] suppression = at is null ? [] : [new { reason = "UNSUBSCRIBE", timestamp = at }];
-        var marketing = new { consent = at is null ? "SUBSCRIBED" : "UNSUBSCRIBED", suppression };
+        var marketing = new
+        {
+            consent = at is null ? "SUBSCRIBED" : "UNSUBSCRIBED", consent_timestamp = at ?? contact.SubscribedAt,
+            suppression,
+        };
         var subscriptions =
             http.Query["additional-fields[profile]"] == "subscriptions" ? new { email = new { marketing } } : null;
         var updated = contact.UpdatedAt;
@@ -94,6 +98,11 @@ public sealed class KlaviyoMock : MailToolMock
                 var values = JsonSerializer.Deserialize<string?[]>(list)!;
                 Assert.InRange(values.Length, 1, 100);
                 return Contacts.Values.Where(one => values.Contains(field == "id" ? one.Id : one.ExternalId));
+            case ["any", "email", var list]:
+                var addresses = JsonSerializer.Deserialize<string[]>(list)!;
+                return Contacts.Values.Where(one => addresses.Contains(one.Email, StringComparer.OrdinalIgnoreCase));
+            case ["greater-than", "subscriptions.email.marketing.list_suppressions.timestamp", _]:
+                return [];
             case ["greater-than", var field, var text]
                 when field is "updated" or "subscriptions.email.marketing.suppression.timestamp":
                 var time = DateTimeOffset.Parse(text, CultureInfo.InvariantCulture);

@@ -175,6 +175,8 @@ public sealed record MockContact(string Id, string? ExternalId, string Email)
 
     public DateTimeOffset? UnsubscribedAt { get; set; }
 
+    public DateTimeOffset? SubscribedAt { get; set; }
+
     public bool RejectsUpdates { get; set; }
 
     /// <summary>Whether a request has ever added it to a list, or set a property.</summary>

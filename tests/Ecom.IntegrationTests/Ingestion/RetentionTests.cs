@@ -168,7 +168,7 @@ public sealed class RetentionTests(IngestionFixture ingestion) : IClassFixture<I
 
         clock.Now = _start.AddDays(30).AddMilliseconds(1);
         await alone.PruneAsync();
-        Assert.Equal(["young"], await alone.ReadAsync<string>("select message_id from message_keys"));
+        Assert.Single(await alone.ReadAsync<string>("select message_id from message_keys"));
         Assert.Equal("duplicate", await alone.SendAsync("young"));
         Assert.Equal("accepted", await alone.SendAsync("m0"));
         Assert.Equal("duplicate", await alone.SendAsync("m0"));

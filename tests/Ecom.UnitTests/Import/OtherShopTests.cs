@@ -225,7 +225,7 @@ public sealed class OtherShopTests : IDisposable
             """);
 
         Assert.Equal(
-            "694 #1 - -; 694 - - [{marketing True}]",
+            "694 #1 - -; 694 - - [{marketing True shopify}]",
             ShopFiles.Show(ShopFiles.Events(_files.Read([orders, customers]))[..2], "userId order_id phone consents"));
         Assert.Equal(
             "694 -; 695 +49301234567", ShopFiles.Show(ShopFiles.Events(_files.Read([customers])), "userId phone"));

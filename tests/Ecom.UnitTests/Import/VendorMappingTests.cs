@@ -244,7 +244,7 @@ public sealed class VendorMappingTests : IDisposable
     [Theory]
     [InlineData("subscribed", "[{marketing True 2026-02-01T00:00:00")]
     [InlineData("unsubscribed", "[{marketing False 2026-02-01T00:00:00")]
-    [InlineData("not_subscribed", "-")]
+    [InlineData("not_subscribed", "[{marketing False 2026-02-01T00:00:00")]
     public void A_customers_consent_has_the_time_of_the_decision(string state, string expected)
     {
         var result = VendorMapping.Read(Shopify, Customer, JsonElement.Parse($$$"""

@@ -9,6 +9,7 @@ public sealed record Destination(
     string? KeyHeader,
     bool SendPredictions,
     int RecommendedProducts,
+    bool IsConsentSource,
     bool IsPaused,
     string State,
     string? Error,

@@ -9,7 +9,9 @@ namespace Ecom.Ingestion.Connectors.Shopify;
 internal static class ShopifyQueries
 {
     private const string Money = "{ shopMoney { amount } }";
-    private const string Address = "countryCode: countryCodeV2 provinceCode city phone";
+    private const string Address = "countryCode: countryCodeV2 provinceCode city phone address1 zip";
+
+    private const string Account = $"firstName lastName createdAt updatedAt defaultAddress {{ {Address} }}";
 
     private const string TaxAndDiscounts = $$"""
         taxLines { rate priceSet {{Money}} } discountAllocations { amountSet: allocatedAmountSet {{Money}} }
@@ -31,7 +33,7 @@ internal static class ShopifyQueries
 
     private const string Order = $$"""
         {{Totals}} createdAt updatedAt edited email phone taxesIncluded sourceName paymentGatewayNames discountCodes
-        fulfillmentStatus: displayFulfillmentStatus buyerAcceptsMarketing: customerAcceptsMarketing
+        fulfillmentStatus: displayFulfillmentStatus
         subtotalPriceSet {{Money}} totalTaxSet {{Money}} totalDiscountsSet {{Money}} currentTotalPriceSet {{Money}}
         originalTotalDutiesSet {{Money}} originalTotalAdditionalFeesSet {{Money}}
         customer { {{Buyer}} } shippingAddress { {{Address}} } billingAddress { name {{Address}} }
@@ -88,7 +90,7 @@ internal static class ShopifyQueries
             Children = new("variants", 150, Variant),
             Arguments = $"sortKey: ID {Since("updated_at", range.CatalogueSince)}",
         },
-        "customers" => new("customers", 200, $"{Buyer} createdAt updatedAt defaultAddress {{ {Address} }}")
+        "customers" => new("customers", 200, $"{Buyer} {Account}")
         {
             Arguments = Since("updated_at", range.Since),
         },

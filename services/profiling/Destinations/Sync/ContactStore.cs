@@ -141,6 +141,33 @@ internal sealed class ContactStore(NpgsqlDataSource database, DestinationOptions
             Sql, new { DestinationId = destinationId, customers }, cancellation);
     }
 
+    /// <summary>Returns the grants that subscriptions in a tool add.</summary>
+    public async Task<List<ConsentChange>> FindGrantsAsync(
+        Destination destination, (string CustomerId, DateTimeOffset At)[] subscribers, CancellationToken cancellation)
+    {
+        // A tool can take back its own unsubscribe without a new time, as when a suppression is lifted. That grant
+        // counts from just after it, so that any later withdrawal elsewhere still wins.
+        const string Sql = """
+            select id, case when c.source = @Kind then greatest(since, c.at + interval '1 millisecond') else since end
+            from unnest(@ids, @times) as subscriber (id, since)
+            left join lateral (
+                select * from consents where customer_id = id and purpose = 'marketing' limit 1) c on true
+            where granted is null or not granted and (c.at < since or c.source like '%: not subscribed'
+                or c.source = @Kind and not exists (
+                    select from destination_contacts where customer_id = id and unsubscribed_at is not null offset 0))
+            """;
+
+        var values = new
+        {
+            destination.Kind,
+            ids = Array.ConvertAll(subscribers, one => one.CustomerId),
+            times = Array.ConvertAll(subscribers, one => one.At.UtcDateTime),
+        };
+        var rows = subscribers is [] ? []
+            : await database.QueryAsync<(string Id, DateTime At)>(Sql, values, cancellation);
+        return rows.ConvertAll(row => new ConsentChange(row.Id, "marketing", row.At));
+    }
+
     public Task LinkAsync(Guid destinationId, ContactLink[] links, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -181,6 +208,9 @@ internal sealed class ContactStore(NpgsqlDataSource database, DestinationOptions
         return ids is [] ? Task.CompletedTask : database.ExecuteAsync(Sql, values, cancellation);
     }
 }
+
+/// <summary>A grant or withdrawal that a tool has reported.</summary>
+internal sealed record ConsentChange(string CustomerId, string Purpose, DateTimeOffset At);
 
 /// <summary>A contact of a customer.</summary>
 internal sealed record ContactLink

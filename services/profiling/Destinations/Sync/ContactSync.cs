@@ -3,7 +3,7 @@ using Ecom.Profiling.Destinations.Tools;
 namespace Ecom.Profiling.Destinations.Sync;
 
 /// <summary>
-/// Matches a tool's contacts with customers, brings their unsubscribes back, and deletes those of erased customers.
+/// Matches a tool's contacts with customers, brings their consents back, and deletes those of erased customers.
 /// Each step returns whether it had work to do.
 /// </summary>
 internal sealed class ContactSync(
@@ -30,7 +30,9 @@ internal sealed class ContactSync(
             }
         }
 
-        await tool.EraseAsync(person.CustomerIds, person.ContactIds, cancellation);
+        await (tool is IMailTool mail
+            ? DeleteContactsAsync(id, person, mail, cancellation)
+            : tool.DeleteAsync(person.CustomerIds, cancellation));
         await erasures.FinishAsync(id, cancellation);
         Telemetry.CountDestinationChanges("erased", 1);
         return true;
@@ -59,12 +61,36 @@ internal sealed class ContactSync(
         foreach (var sync in syncs.Where(sync => sync.HasLookups))
         {
             var ids = await store.ReadUnmatchedAsync(sync, tool.Sizes.MaxLookups, cancellation);
-            await RecordAsync(destination, tool, syncs, await tool.FindContactsAsync(ids, cancellation), cancellation);
+            var found = await tool.FindContactsAsync(ContactKey.ExternalId, ids, cancellation);
+            await RecordAsync(destination, tool, syncs, found, cancellation);
             await store.FinishLookupsAsync(sync, ids, cancellation);
             hasWorked |= ids.Length > 0;
         }
 
         return hasWorked;
+    }
+
+    // Ingestion keeps the person's addresses until every tool has confirmed, so they never enter a queue.
+    private async Task DeleteContactsAsync(
+        long erasureId, ErasedPerson person, IMailTool tool, CancellationToken cancellation)
+    {
+        Contact[] candidates =
+        [
+            .. await tool.FindContactsAsync(ContactKey.ExternalId, person.CustomerIds, cancellation),
+            .. await tool.FindContactsAsync(ContactKey.Id, person.ContactIds, cancellation),
+        ];
+        var request = new { customerId = person.CustomerIds[0], addresses = candidates.Select(one => one.Email ?? "") };
+        var (addresses, areOwn) = await PostAsync<ErasedContacts>("erased", request, cancellation);
+        var byAddress = await tool.FindContactsAsync(
+            ContactKey.Email, Array.ConvertAll(addresses, one => one.ToLowerInvariant()), cancellation);
+        var own = candidates.Where((_, i) => areOwn[i]).Concat(byAddress).Select(one => one.Id).ToHashSet();
+        var kept = candidates.Select(one => one.Id).Except(own).Count();
+        await erasures.CountAsync(erasureId, deleted: 0, kept, cancellation);
+        foreach (var contactId in own)
+        {
+            await tool.DeleteAsync([contactId], cancellation);
+            await erasures.CountAsync(erasureId, deleted: 1, kept, cancellation);
+        }
     }
 
     private async Task RecordAsync(
@@ -74,7 +100,7 @@ internal sealed class ContactSync(
         Contact[] contacts = [.. read.DistinctBy(contact => contact.Id)];
         var stored = await store.ReadLinksAsync(id, [.. contacts.Select(contact => contact.Id)], cancellation);
         var matches = await MatchAsync(contacts, stored, cancellation);
-        var (changed, withdrawals) = (new List<ContactLink>(), new List<Withdrawal>());
+        var (changed, withdrawals) = (new List<ContactLink>(), new List<ConsentChange>());
         try
         {
             foreach (var (contact, links) in contacts.Zip(matches).Where(pair => pair.Second.Length > 0))
@@ -97,7 +123,7 @@ internal sealed class ContactSync(
 
                     // Tools truncate times to seconds.
                     withdrawals.AddRange(open.Where(consent => !(consent.GrantedAt >= time.AddSeconds(1)))
-                        .Select(consent => new Withdrawal(consent.CustomerId, consent.Purpose, time)));
+                        .Select(consent => new ConsentChange(consent.CustomerId, consent.Purpose, time)));
                 }
 
                 // An address that several customers share unsubscribes them all, but stands for none of them.
@@ -117,6 +143,17 @@ internal sealed class ContactSync(
                 Telemetry.CountDestinationChanges("withdrawn", await PostAsync<int>("withdrawals", body, cancellation));
             }
         }
+
+        // A former or shared address does not speak for a customer. Neither do the lists that Ecom fills.
+        var subscribers = (
+            from pair in contacts.Zip(matches)
+            where destination.IsConsentSource && pair is ({ SubscribedAt: not null, Unsubscribes: [] }, [{ Rank: > 0 }])
+            where pair.First.Lists?.Except(syncs.Select(sync => sync.RemoteListId)).Any() is not false
+            select (pair.Second[0].CustomerId, pair.First.SubscribedAt!.Value)).ToArray();
+        foreach (var items in (await store.FindGrantsAsync(destination, subscribers, cancellation)).Chunk(500))
+        {
+            await PostAsync<int>("grants", new { source = destination.Kind, items }, cancellation);
+        }
     }
 
     // Returns the customers of each contact: by external id, or else by address, or else as before.
@@ -124,14 +161,17 @@ internal sealed class ContactSync(
         Contact[] contacts, Dictionary<string, ContactLink> stored, CancellationToken cancellation)
     {
         var ids = await store.ResolveAsync([.. contacts.Select(one => one.ExternalId).OfType<string>()], cancellation);
-        var others = Array.FindAll(contacts, one => one.Email is not null && !ids.ContainsKey(one.ExternalId ?? ""));
+        var others = Array.FindAll(contacts, one => one.Email is not null);
         var holders = others is []
             ? []
             : await PostAsync<AddressHolder[]>("matches", others.Select(one => one.Email).ToArray(), cancellation);
         var byAddress = holders.ToLookup(holder => others[holder.Index].Id);
         return Array.ConvertAll(contacts, ContactLink[] (contact) =>
         {
-            if (ids.TryGetValue(contact.ExternalId ?? "", out var current))
+            // An external id may come from another system, so it loses against the address of another customer.
+            var owners = byAddress[contact.Id];
+            if (ids.TryGetValue(contact.ExternalId ?? "", out var current)
+                && (!owners.Any() || owners.Any(owner => owner.CustomerId == current)))
             {
                 return [Link(current, current == contact.ExternalId ? 3 : 2)];
             }
@@ -157,11 +197,11 @@ internal sealed class ContactSync(
         }
         catch (Exception) when (!cancellation.IsCancellationRequested)
         {
-            throw new ToolException("New contacts and unsubscribes are waiting for the ingestion service.");
+            throw new ToolException("New contacts, unsubscribes and erasures are waiting for the ingestion service.");
         }
     }
 
-    private sealed record Withdrawal(string CustomerId, string Purpose, DateTimeOffset At);
+    private sealed record ErasedContacts(string[] Addresses, bool[] AreOwn);
 
     private sealed record AddressHolder(int Index, string CustomerId, bool IsCurrent);
 }

@@ -50,16 +50,18 @@ internal sealed class BrevoTool(Destination destination, ToolClient client) : IM
             ToContact,
             cancellation);
 
-    public async Task<Contact[]> FindContactsAsync(string[] externalIds, CancellationToken cancellation)
+    public async Task<Contact[]> FindContactsAsync(ContactKey key, string[] values, CancellationToken cancellation)
     {
+        var type = key switch { ContactKey.Id => "contact_id", ContactKey.Email => "email_id", _ => "ext_id" };
         var found = new List<Contact>();
 
         // A URL's path cannot have these ids.
-        foreach (var id in externalIds.Except([".", ".."]))
+        foreach (var id in values.Except([".", ".."]))
         {
-            if (await FindAsync(id, "ext_id", cancellation) is { } contact && contact.Text("id") is not null)
+            if (await FindAsync(id, type, cancellation) is { } contact && contact.Text("id") is not null)
             {
-                found.Add(ToContact(contact) with { ExternalId = id });
+                var read = ToContact(contact);
+                found.Add(key == ContactKey.ExternalId ? read with { ExternalId = id } : read);
             }
         }
 
@@ -99,9 +101,9 @@ internal sealed class BrevoTool(Destination destination, ToolClient client) : IM
             : new([], response.IsInvalid ? ids : response.EnsureSuccess().Texts("failureIds"));
     }
 
-    public async Task EraseAsync(string[] customerIds, string[] contactIds, CancellationToken cancellation)
+    public async Task DeleteAsync(string[] contactIds, CancellationToken cancellation)
     {
-        foreach (var id in contactIds.Union((await FindContactsAsync(customerIds, cancellation)).Select(one => one.Id)))
+        foreach (var id in contactIds)
         {
             var request = CreateRequest("delete a contact", HttpMethod.Delete, $"/{id}?identifierType=contact_id");
             if (await client.SendAsync(destination, request, cancellation) is { IsMissing: false } response)
@@ -124,6 +126,8 @@ internal sealed class BrevoTool(Destination destination, ToolClient client) : IM
         return new(contact.Id(), contact.Text("attributes.EXT_ID"), contact.Text("email"), unsubscribes)
         {
             ModifiedAt = contact.Time("modifiedAt"),
+            SubscribedAt = contact.Time("createdAt"),
+            Lists = contact.Texts("listIds"),
         };
     }
 

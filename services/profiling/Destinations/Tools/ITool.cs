@@ -13,8 +13,7 @@ internal interface ITool
 
     Task<BatchResult> UpdateAsync(ContactUpdate[] updates, CancellationToken cancellation);
 
-    /// <summary>Deletes the given contacts, and those whose external id is one of the customer's ids.</summary>
-    Task EraseAsync(string[] customerIds, string[] contactIds, CancellationToken cancellation);
+    Task DeleteAsync(string[] contactIds, CancellationToken cancellation);
 }
 
 /// <summary>A tool whose contacts and lists can also be read.</summary>
@@ -33,7 +32,7 @@ internal interface IMailTool : ITool
     /// <summary>Reads all contacts, or those that have changed or unsubscribed since a time.</summary>
     Task<ToolPage<Contact>> ReadContactsAsync(DateTimeOffset? since, string? cursor, CancellationToken cancellation);
 
-    Task<Contact[]> FindContactsAsync(string[] externalIds, CancellationToken cancellation);
+    Task<Contact[]> FindContactsAsync(ContactKey key, string[] values, CancellationToken cancellation);
 
     /// <summary>Returns when a contact unsubscribed, if the tool tells it only on request.</summary>
     Task<DateTimeOffset?> ReadUnsubscribeTimeAsync(string contactId, CancellationToken cancellation) =>
@@ -45,6 +44,14 @@ internal interface IMailTool : ITool
     /// <summary>Returns which of its contacts an import job has rejected, or null while it runs.</summary>
     Task<string[]?> ReadJobAsync(string jobId, string[] contactIds, CancellationToken cancellation) =>
         Task.FromResult<string[]?>([]);
+}
+
+/// <summary>What a contact is looked up by.</summary>
+internal enum ContactKey
+{
+    Id,
+    ExternalId,
+    Email,
 }
 
 /// <summary>The numbers of contacts in one call. Fewer updates than the minimum are sent one by one.</summary>
@@ -71,6 +78,12 @@ internal sealed record ToolPage<T>(T[] Items, string? Next);
 internal sealed record Contact(string Id, string? ExternalId, string? Email, Unsubscribe[] Unsubscribes)
 {
     public DateTimeOffset? ModifiedAt { get; init; }
+
+    /// <summary>Since when the contact has been subscribed, or null if the tool states no subscription.</summary>
+    public DateTimeOffset? SubscribedAt { get; init; }
+
+    /// <summary>The contact's lists, if being in a list is the tool's only sign of a subscription.</summary>
+    public string[]? Lists { get; init; }
 }
 
 /// <summary>An unsubscribe from one list, or from all mail if the list is null. Its time may be unknown.</summary>

@@ -12,9 +12,15 @@ internal sealed class KlaviyoTool(Destination destination, ToolClient client) : 
         + "&fields[profile]=email,external_id,updated,subscriptions";
 
     private const string Jobs = "/api/profile-bulk-import-jobs";
-    private const string SuppressedAt = "subscriptions.email.marketing.suppression.timestamp";
-    private const string UpdatedPrefix = "updated ";
     private const int MaxFilterLength = 4_000;
+
+    // An unsubscribe need not change a profile's update time. A cursor starts with the prefix of its field.
+    private static readonly (string Prefix, string Field)[] _changes =
+    [
+        ("", "subscriptions.email.marketing.suppression.timestamp"),
+        ("lists ", "subscriptions.email.marketing.list_suppressions.timestamp"),
+        ("updated ", "updated"),
+    ];
 
     private static readonly RateLimit _reads = new("reads", 750);
     private static readonly RateLimit _updates = new("updates", 750);
@@ -55,24 +61,33 @@ internal sealed class KlaviyoTool(Destination destination, ToolClient client) : 
     public async Task<ToolPage<Contact>> ReadContactsAsync(
         DateTimeOffset? since, string? cursor, CancellationToken cancellation)
     {
-        // An unsubscribe need not change a profile's update time, so suppressions are read first.
-        var isSecond = cursor?.StartsWith(UpdatedPrefix, StringComparison.Ordinal) == true;
-        var field = isSecond ? "updated" : SuppressedAt;
+        var step = Array.FindLastIndex(_changes, one => $"{cursor}".StartsWith(one.Prefix, StringComparison.Ordinal));
+        var (prefix, field) = _changes[step];
         var path = since is { UtcDateTime: var time }
             ? $"{Profiles}&sort={field}&filter={Uri.EscapeDataString($"greater-than({field},{time:s}Z)")}"
             : Profiles;
-        var page = await ReadPageAsync(
-            "read profiles", _reads, path, isSecond ? cursor![UpdatedPrefix.Length..] : cursor, cancellation);
-        return new([.. page.Items.Select(ToContact)], (page.Next, isSecond) switch
-        {
-            (null, false) when since is not null => UpdatedPrefix,
-            ({ } next, true) => UpdatedPrefix + next,
-            (var next, _) => next,
-        });
+        var page = await ReadPageAsync("read profiles", _reads, path, cursor?[prefix.Length..], cancellation);
+        var nextStep = since is null ? null : _changes.ElementAtOrDefault(step + 1).Prefix;
+        return new([.. page.Items.Select(ToContact)], page.Next is null ? nextStep : prefix + page.Next);
     }
 
-    public Task<Contact[]> FindContactsAsync(string[] externalIds, CancellationToken cancellation) =>
-        FindAsync("external_id", externalIds, cancellation);
+    public async Task<Contact[]> FindContactsAsync(ContactKey key, string[] values, CancellationToken cancellation)
+    {
+        var field = key switch { ContactKey.Id => "id", ContactKey.Email => "email", _ => "external_id" };
+        var quoted = Array.ConvertAll(values, value => Uri.EscapeDataString(
+            $"\"{string.Concat(value.Select(one => one is '"' or '\\' ? $"\\{one}" : $"{one}"))}\""));
+        var size = Math.Clamp(MaxFilterLength / (quoted.Max(value => (int?)value.Length) ?? 1), 1, Sizes.MaxLookups);
+        var found = new List<Contact>();
+        foreach (var chunk in quoted.Chunk(size))
+        {
+            var path = $"{Profiles}&filter=any({field},[{string.Join(',', chunk)}])";
+            found.AddRange(await ReadAllAsync("read profiles", _reads, path, 10 * size, ToContact, cancellation));
+        }
+
+        return [.. found.Where(contact => key == ContactKey.Email
+            ? values.Contains(contact.Email, StringComparer.OrdinalIgnoreCase)
+            : values.Contains(key == ContactKey.Id ? contact.Id : contact.ExternalId))];
+    }
 
     public Task<BatchResult> AddAsync(RemoteList list, string[] contactIds, CancellationToken cancellation) =>
         ChangeListAsync(list, contactIds, adds: true, cancellation);
@@ -119,13 +134,9 @@ internal sealed class KlaviyoTool(Destination destination, ToolClient client) : 
         }
     }
 
-    public async Task EraseAsync(string[] customerIds, string[] contactIds, CancellationToken cancellation)
+    public async Task DeleteAsync(string[] contactIds, CancellationToken cancellation)
     {
-        Contact[] found =
-        [
-            .. await FindContactsAsync(customerIds, cancellation), .. await FindAsync("id", contactIds, cancellation),
-        ];
-        foreach (var id in found.Select(contact => contact.Id).Distinct())
+        foreach (var id in contactIds)
         {
             var profile = new { data = new { type = "profile", id, attributes = new { } } };
             var body = new { data = new { type = "data-privacy-deletion-job", attributes = new { profile } } };
@@ -154,6 +165,7 @@ internal sealed class KlaviyoTool(Destination destination, ToolClient client) : 
         return new(profile.Id(), attributes.Text("external_id"), attributes.Text("email"), [.. unsubscribes])
         {
             ModifiedAt = marketing.Time("last_updated") ?? attributes.Time("updated"),
+            SubscribedAt = marketing.Text("consent") == "SUBSCRIBED" ? marketing.Time("consent_timestamp") : null,
         };
     }
 
@@ -189,23 +201,8 @@ internal sealed class KlaviyoTool(Destination destination, ToolClient client) : 
         }
 
         // One deleted or merged profile fails the whole request.
-        string[] existing = [.. (await FindAsync("id", ids, cancellation)).Select(contact => contact.Id)];
+        string[] existing = [.. (await FindContactsAsync(ContactKey.Id, ids, cancellation)).Select(one => one.Id)];
         return new([.. ids.Except(existing)], existing);
-    }
-
-    private async Task<Contact[]> FindAsync(string field, string[] values, CancellationToken cancellation)
-    {
-        var quoted = Array.ConvertAll(values, value => Uri.EscapeDataString(
-            $"\"{string.Concat(value.Select(one => one is '"' or '\\' ? $"\\{one}" : $"{one}"))}\""));
-        var size = Math.Clamp(MaxFilterLength / (quoted.Max(value => (int?)value.Length) ?? 1), 1, Sizes.MaxLookups);
-        var found = new List<Contact>();
-        foreach (var chunk in quoted.Chunk(size))
-        {
-            var path = $"{Profiles}&filter=any({field},[{string.Join(',', chunk)}])";
-            found.AddRange(await ReadAllAsync("read profiles", _reads, path, 10 * size, ToContact, cancellation));
-        }
-
-        return [.. found.Where(contact => values.Contains(field == "id" ? contact.Id : contact.ExternalId))];
     }
 
     private async Task<List<T>> ReadAllAsync<T>(

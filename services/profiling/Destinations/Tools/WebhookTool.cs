@@ -20,8 +20,8 @@ internal sealed class WebhookTool(Destination destination, ToolClient client, Ti
         new { customers = updates.Select(update => new { customerId = update.ContactId, update.Properties }) },
         cancellation);
 
-    public Task EraseAsync(string[] customerIds, string[] contactIds, CancellationToken cancellation) =>
-        PostAsync("customer.erased", new { customerIds }, cancellation);
+    public Task DeleteAsync(string[] contactIds, CancellationToken cancellation) =>
+        PostAsync("customer.erased", new { customerIds = contactIds }, cancellation);
 
     private static object Describe(RemoteList list, string[] customerIds) =>
         new { listId = list.Id, listName = list.Name, customerIds };

@@ -1,0 +1,61 @@
+using System.Text.Json;
+using Ecom.Import.Customers;
+using Ecom.Import.Vendors;
+using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Npgsql;
+
+namespace Ecom.Ingestion.Connectors;
+
+/// <summary>Links orders and customers to the shop's admin pages, by the shop's template or a connector's.</summary>
+internal sealed class AdminLinkReader(NpgsqlDataSource database, ConnectorStore connectors, Shop shop)
+{
+    public async Task<AdminLink> FindOrderAsync(string orderId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select connector_id, split_part(key, ':', 2) from connector_objects
+            where key like 'order:%' and value = @json
+            """;
+
+        if (shop.Description.OrderUrl is { Length: > 0 } own)
+        {
+            return Fill(own, orderId);
+        }
+
+        var known = await database.QueryAsync<(string Connector, string VendorId)>(
+            Sql, new { json = JsonSerializer.Serialize(orderId) }, cancellation);
+        return known.Join(
+                await ListTemplatesAsync(cancellation),
+                order => order.Connector,
+                templates => templates.Connector,
+                (order, templates) => Fill(templates.Order, order.VendorId))
+            .FirstOrDefault(new AdminLink(null));
+    }
+
+    // Both vendors number their customers, so with two shops an id could be of either.
+    public async Task<AdminLink> FindCustomerAsync(string customerId, CancellationToken cancellation) =>
+        DerivedIds.IsTyped(customerId) ? new(null)
+        : shop.Description.CustomerUrl is { Length: > 0 } own ? Fill(own, customerId)
+        : customerId.All(char.IsAsciiDigit) && await ListTemplatesAsync(cancellation) is [var only]
+            ? Fill(only.Customer, customerId)
+        : new(null);
+
+    private static AdminLink Fill(string template, string id) =>
+        new(template.Replace("{id}", Uri.EscapeDataString(id), StringComparison.Ordinal));
+
+    private async Task<(string Connector, string Order, string Customer)[]> ListTemplatesAsync(
+        CancellationToken cancellation) =>
+    [
+        .. from connector in await connectors.ListAsync(cancellation)
+           let url = connector.Settings.Url?.TrimEnd('/')
+           where url is not null && connector.Protocol.Vendor != Vendor.Stripe
+           select connector.Protocol.Vendor == Vendor.Shopify
+               ? (connector.Id, url + "/admin/orders/{id}", url + "/admin/customers/{id}")
+               : (connector.Id, url + "/wp-admin/post.php?post={id}&action=edit",
+                   url + "/wp-admin/user-edit.php?user_id={id}"),
+    ];
+}
+
+/// <summary>A link to the shop's admin pages.</summary>
+/// <param name="Url">The address, or null if neither the shop's settings nor a connector give one.</param>
+internal sealed record AdminLink(string? Url);

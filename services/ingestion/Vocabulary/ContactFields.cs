@@ -1,0 +1,57 @@
+using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Import.Customers;
+using Ecom.Ingestion.Envelopes;
+using Ecom.Shops.Cleaning;
+using Ecom.Shops.Privacy;
+
+namespace Ecom.Ingestion.Vocabulary;
+
+/// <summary>Reads the contact details among the traits of an identify event or an order.</summary>
+internal static class ContactFields
+{
+    private const int MaxLength = 320;
+
+    private static readonly string[] _addressParts = ["street", "postal_code", "city", "state", "region", "country"];
+
+    /// <summary>The traits, and the parts of an address, that only contact details keep.</summary>
+    public static IReadOnlyList<string> Names { get; } =
+        ["name", "first_name", "firstName", "last_name", "lastName", "street", "postal_code", "postalCode"];
+
+    public static ContactDetails? Read(Envelope envelope, object message)
+    {
+        if (message is not (CustomerIdentified or OrderPlaced))
+        {
+            return null;
+        }
+
+        // Imports put the name and address into "contact", which a shop without contact details need not be told of.
+        var traits = envelope.Traits.Lenient;
+        var person = traits.IsObject("contact") ? traits.Object("contact") : traits;
+        var address = person.IsObject("address") ? person.Object("address") : null;
+        return new ContactDetails(
+            Text(person, "name") ?? Join(" ", person, "first_name", "last_name"),
+            (message is OrderPlaced ? Text(envelope.Properties.Lenient, "email") : null) ?? Text(traits, "email"),
+            Text(traits, "phone"),
+            address is null ? Text(person, "address")
+                : Text(address, "street") is null ? null
+                : Join(", ", address, _addressParts),
+            message is OrderPlaced || DerivedIds.IsTyped(envelope.CustomerId) || person.Flag("typed") is true);
+    }
+
+    private static string? Join(string separator, Fields fields, params string[] names) =>
+        CleanText.Clean(string.Join(separator, names.Select(name => Text(fields, name)).OfType<string>()));
+
+    // A replayed event has lost its personal values.
+    private static string? Text(Fields fields, string name)
+    {
+        var text = fields.Text(name);
+        if (text?.Length > MaxLength)
+        {
+            fields.Fail(Reasons.OutOfRange, name, $"a contact detail has at most {MaxLength} characters");
+            return null;
+        }
+
+        return text is null or Redaction.Mask || PersonalData.IsSealed(text) ? null : text;
+    }
+}

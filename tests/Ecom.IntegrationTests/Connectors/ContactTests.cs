@@ -1,0 +1,124 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Ecom.Ingestion.Connectors;
+using Ecom.IntegrationTests.ConsoleTasks;
+using Ecom.Shops.Privacy;
+using Ecom.Storage.Postgres;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Connectors;
+
+[Collection(nameof(ConnectorFixture))]
+public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<ShopifyMock>(fixture)
+{
+    [Theory]
+    [InlineData("order pending:2", "false")]
+    [InlineData("subscribed:2 pending:1", "true")]
+    [InlineData("subscribed:1 not_subscribed:2", "false")]
+    [InlineData("subscribed:1 unsubscribed:2 order", "false")]
+    [InlineData("form:1 not_subscribed:2", "true")]
+    [InlineData("form:1 unsubscribed:2 not_subscribed:3", "false")]
+    [InlineData("unsubscribed:1 subscribed", "false", false)]
+    public async Task Shopifys_state_decides_in_any_order(string steps, string granted, bool isReversible = true)
+    {
+        foreach (var id in isReversible ? new[] { Id, Id + 1 } : [Id])
+        {
+            foreach (var step in id == Id ? steps.Split(' ') : Enumerable.Reverse(steps.Split(' ')))
+            {
+                await SendConsentAsync(id, step.Split(':'));
+                await Connector.WaitAsync();
+            }
+
+            Assert.Equal(granted, $"{(await ReadAsync($"/v1/customers/{id}/export"))["consents"]![0]!["granted"]}");
+        }
+    }
+
+    [Fact]
+    public async Task Contact_details_need_the_setting_and_the_scope_and_a_checkout_only_fills_gaps()
+    {
+        var (userId, email) = ($"{Id}", $"buyer{Id}@shop.example");
+        var traits = new { email, firstName = "Zoë", lastName = "O'Neil-Example" };
+        var identify = new { userId, messageId = userId, timestamp = "2026-02-20T00:00:00Z", traits };
+        Assert.Matches("Shop:StoreContacts", await PostAsync("/v1/identify", identify));
+        await SetAsync("storeContacts", true);
+        Assert.Equal("[]", await ReadContactAsync());
+
+        Assert.DoesNotMatch("trait_not_kept", await PostAsync("/v1/identify", identify));
+        await Connector.SendAsync("orders/create", VendorSamples.ShopifyOrder(Id).With(
+            "billing_address", new JsonObject { ["name"] = "Other", ["address1"] = "1 Lane", ["city"] = "York" }));
+        await Connector.WaitAsync();
+
+        var contact = JsonNode.Parse(await ReadContactAsync())![0]!;
+        Assert.Equal(
+            $"Zoë O'Neil-Example|{email}|1 Lane, York|address",
+            $"{contact["name"]}|{contact["email"]}|{contact["address"]}|{contact["typed"]!.AsArray().Single()}");
+        Assert.Matches(userId, await PostAsync("/v1/customers/search", new { text = "oneil ZOE" }));
+        Assert.Equal("[]", await PostAsync("/v1/customers/search", new { text = "Zoë" }, "read"));
+        Assert.Matches("403", await ReadContactAsync("read"));
+        Assert.Matches("ReadContacts", $"{await ReadAsync($"/v1/audit?subject=customer:{Id}")}");
+
+        var foreign = new DataCipher(new() { HashKey = Convert.ToBase64String(new byte[32]) }, "").Encrypt("x"u8);
+        await Fixture.Database.ExecuteAsync("update contact_details set value = @foreign", new { foreign }, default);
+        Assert.Matches("another Privacy:HashKey", await ReadContactAsync());
+
+        await SetAsync("storeContacts", false);
+        Assert.Empty(await Fixture.Database.QueryAsync<string>("select field from contact_details", null, default));
+
+        Task<string> ReadContactAsync(string scope = "admin") =>
+            PostAsync("/v1/customers/contacts", new { customerIds = new[] { userId } }, scope);
+    }
+
+    [Fact]
+    public async Task Links_come_from_the_connector_or_a_template_and_an_erasure_forgets_the_vendors_id()
+    {
+        await Connector.ChangeAsync(new { Mock.Url });
+        await Connector.SendAsync("orders/create", VendorSamples.ShopifyOrder(Id));
+        Assert.EndsWith($"/admin/orders/{Id}", await ReadLinkAsync($"orders/%23{Id}"), StringComparison.Ordinal);
+        Assert.EndsWith($"/admin/customers/{Id}", await ReadLinkAsync($"customers/{Id}"), StringComparison.Ordinal);
+
+        foreach (var wrong in new[] { "javascript:alert({id})", "https://{id}/x", "https://shop.example/orders" })
+        {
+            Assert.Matches("starts with https://", await SetAsync("orderUrl", wrong));
+        }
+
+        await SetAsync("orderUrl", "https://shop.example/?q={id}");
+        Assert.Equal($"https://shop.example/?q=%23{Id}", await ReadLinkAsync($"orders/%23{Id}"));
+
+        await SetAsync("orderUrl", "");
+        await PostAsync($"/v1/customers/{Id}/erase", new { });
+        Assert.Null(await ReadLinkAsync($"orders/%23{Id}"));
+
+        async Task<string?> ReadLinkAsync(string path) => (string?)(await ReadAsync($"/v1/{path}/link"))["url"];
+    }
+
+    private Task SendConsentAsync(long id, string[] step)
+    {
+        var at = step is [_, var second] ? $"2026-03-01T10:00:0{second}Z" : null;
+        var marketing = new { granted = true, at, source = "form" };
+        return step[0] switch
+        {
+            "order" => Connector.SendAsync(
+                "orders/create", VendorSamples.ShopifyOrder(id).With("buyer_accepts_marketing", true)),
+            "form" =>
+                PostAsync("/v1/identify", new { userId = $"{id}", traits = new { consents = new { marketing } } }),
+            var state => Connector.SendAsync(
+                "customers_email_marketing_consent/update",
+                JsonSerializer.SerializeToNode(
+                    new { customer_id = id, email_marketing_consent = new { state, consent_updated_at = at } })!),
+        };
+    }
+
+    private async Task<string> SetAsync(string name, JsonNode value)
+    {
+        using var response = await Admin.PutAsJsonAsync("/v1/shop", (await ReadAsync("/v1/shop")).With(name, value));
+        return await response.Content.ReadAsStringAsync();
+    }
+
+    private async Task<string> PostAsync(string path, object body, string scope = "admin")
+    {
+        using var client = Fixture.Service.CreateClient(scope);
+        using var response = await client.PostAsJsonAsync(path, body);
+        return await response.Content.ReadAsStringAsync();
+    }
+}
