@@ -11,6 +11,7 @@ using Ecom.Profiling.Audiences.Calendar;
 using Ecom.Profiling.Audiences.Templates;
 using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Campaigns;
+using Ecom.Profiling.Clusters;
 using Ecom.Profiling.Conditions;
 using Ecom.Profiling.Customers;
 using Ecom.Profiling.Destinations;
@@ -91,6 +92,7 @@ internal static class Composition
             "Exports all data that profiling stores about a customer.");
         app.MapRefresh();
         app.MapRules();
+        app.MapClusters();
         app.MapReports();
         app.MapPredictions();
         app.MapAudiences();
@@ -165,5 +167,6 @@ internal static class Composition
         builder.Services.AddSingleton<RuleMiner>();
         builder.Services.AddHosted<CurrentSegments>();
         builder.Services.AddHosted<CurrentRules>();
+        builder.Services.AddSingleton<ClusterStore>().AddHostedService<ClusterJob>();
     }
 }

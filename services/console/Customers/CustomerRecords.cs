@@ -28,6 +28,7 @@ public sealed record CustomerProfile(
     IReadOnlyList<Consent> Consents,
     string? Segment,
     DateTimeOffset? SegmentSince,
+    string? ClusterName,
     int Orders,
     long Spent,
     long Refunded,

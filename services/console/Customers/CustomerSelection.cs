@@ -17,7 +17,7 @@ internal sealed class CustomerSelection(IReadOnlyDictionary<string, string?> fil
 
     private static readonly string[] _names =
     [
-        .. _attributes, "cohort", "orderedIn", "period", "unknown",
+        .. _attributes, "cluster", "cohort", "orderedIn", "period", "unknown",
         .. _ranges.SelectMany(range => new[] { $"min{range.Name}", $"max{range.Name}" }),
     ];
 
@@ -36,6 +36,7 @@ internal sealed class CustomerSelection(IReadOnlyDictionary<string, string?> fil
     public IEnumerable<string> Describe() => _attributes
         .Select(name => (Title: Format.Words(name), Value: filters[name]))
         .Concat(_ranges.Select(range => (range.Title, Value: DescribeRange(range.Name))))
+        .Append((Title: "Cluster", Value: filters["cluster"]))
         .Append((Title: "First order", Value: DescribePeriod(filters["cohort"])))
         .Append((Title: "Ordered", Value: DescribePeriod(filters["orderedIn"])))
         .Append((Title: "Unknown", Value: filters["unknown"]))
@@ -47,6 +48,7 @@ internal sealed class CustomerSelection(IReadOnlyDictionary<string, string?> fil
     {
         (string Comparison, int? Value)[] limits =
         [
+            ("cluster ==", GetNumber("cluster")),
             ("birth_year <=", today.Year - GetNumber("minAge")), ("birth_year >=", today.Year - GetNumber("maxAge")),
             ("orders >=", GetNumber("minOrders")), ("orders <=", GetNumber("maxOrders")),
             ("days_since_order >=", GetNumber("minDays")), ("days_since_order <=", GetNumber("maxDays")),

@@ -24,6 +24,7 @@ internal static partial class ExportSummary
             .. List("What was recorded", events.GroupBy(one => one.Text("body.name") ?? ToWords(one.Text("kind")))
                 .Select(all => $"{all.Key}: {all.Count()}, last on {all.Max(one => Day(one, "occurredAt"))}")),
             .. List("Your customer segment", profiling.Select(one => one.Text("profile.segment"))),
+            .. List("Your group of similar buyers", profiling.Select(one => one.Text("profile.clusterName"))),
             .. List("Marketing lists that include you", ListNames("audiences").Union(ListNames("campaigns"))),
             .. List("Automatic fraud checks of your payments", payments.CountBy(one => one.Text("decision") ?? "None")
                 .Select(decision => $"Result \"{decision.Key}\": {decision.Value}")),

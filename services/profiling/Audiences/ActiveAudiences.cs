@@ -109,6 +109,7 @@ internal sealed class ActiveAudiences
         _ when !consents => "consent",
         { IsLive: true } or { IsVisit: true } => "behaviour",
         _ when change.Before.SegmentVersion != change.After.SegmentVersion => "model",
+        _ when change.Before.ClusterId != change.After.ClusterId => "model",
         _ => "time",
     };
 }

@@ -62,6 +62,15 @@ internal sealed class CustomerFields
         TextField("region", "as provided", "p.region"),
         TextField("city", "as provided", "p.city"),
         Choice("segment", $"one of {string.Join(", ", SegmentNames.All)}", "g.segment", SegmentNames.All),
+        new()
+        {
+            Name = "cluster",
+            Text = "the number of their cluster",
+            Form = FieldForm.Number,
+            Sql = "(select cluster_id from customer_clusters k where k.customer_id = p.customer_id)",
+            SetSql = "select customer_id, cluster_id as value from customer_clusters",
+            Min = 1,
+        },
         Choice(
             "price_level", "low, middle or high: their preferred third of prices", "p.interests ->> 'priceLevel'",
             _levels),

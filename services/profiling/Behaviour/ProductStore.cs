@@ -14,16 +14,16 @@ internal sealed class ProductStore(NpgsqlDataSource database)
         with saved as (
             insert into products (
                 product_id, version, name, categories, brand, price, is_charge, group_id, category_paths, attributes,
-                cost, url, image_url, is_active)
+                cost, url, image_url, is_active, group_name)
             values (
                 @ProductId, @Version, @Name, @categories, @Brand, @price, @isCharge, @Group, nullif(@paths, '{}'),
-                @attributes::jsonb, @cost, @Url, @ImageUrl, @Active)
+                @attributes::jsonb, @cost, @Url, @ImageUrl, @Active, @GroupName)
             on conflict (product_id) do update
             set version = excluded.version, name = excluded.name, categories = excluded.categories,
                 brand = excluded.brand, price = excluded.price, is_charge = excluded.is_charge,
                 group_id = excluded.group_id, category_paths = excluded.category_paths,
                 attributes = excluded.attributes, cost = excluded.cost, url = excluded.url,
-                image_url = excluded.image_url, is_active = excluded.is_active
+                image_url = excluded.image_url, is_active = excluded.is_active, group_name = excluded.group_name
             where products.version <= excluded.version
             returning product_id, price, brand, group_id, category_paths, attributes
         )
@@ -50,6 +50,7 @@ internal sealed class ProductStore(NpgsqlDataSource database)
             price = product.Price?.BaseAmount,
             isCharge = product.Type != ProductTypes.Goods,
             product.Group,
+            product.GroupName,
             product.Url,
             product.ImageUrl,
             product.Active,

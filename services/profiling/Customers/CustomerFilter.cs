@@ -7,6 +7,7 @@ namespace Ecom.Profiling.Customers;
 /// <param name="Id">Customers to return besides those that search finds. Repeat the parameter for each id.</param>
 /// <param name="Audience">The id of an audience. Its control group is left out.</param>
 /// <param name="Segment">The name of a segment.</param>
+/// <param name="Cluster">The number of a cluster.</param>
 /// <param name="Gender">female, male or other.</param>
 /// <param name="Country">An ISO 3166 country code.</param>
 /// <param name="Region">A region, as provided.</param>
@@ -27,6 +28,7 @@ internal sealed record CustomerFilter(
     [FromQuery(Name = "id")] string[]? Id = null,
     [FromQuery(Name = "audience")] Guid? Audience = null,
     [FromQuery(Name = "segment")] string? Segment = null,
+    [FromQuery(Name = "cluster")] int? Cluster = null,
     [FromQuery(Name = "gender")] string? Gender = null,
     [FromQuery(Name = "country")] string? Country = null,
     [FromQuery(Name = "region")] string? Region = null,

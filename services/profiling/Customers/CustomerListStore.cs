@@ -86,6 +86,7 @@ internal sealed class CustomerListStore(NpgsqlDataSource database, Shop shop, Ti
         [
             (filter.Audience, IsMember),
             (filter.Segment, "g.segment = @Segment"),
+            (filter.Cluster, "(p.customer_id, @Cluster) in (select customer_id, cluster_id from customer_clusters)"),
             (filter.Gender, "p.gender = @Gender"),
             (filter.Country, "p.country = @Country"),
             (filter.Region, "p.region = @Region"),

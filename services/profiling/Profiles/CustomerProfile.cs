@@ -48,6 +48,12 @@ internal sealed record CustomerProfile
 
     public DateTimeOffset? SegmentSince { get; init; }
 
+    /// <summary>The number of the customer's cluster, or null if they are in none.</summary>
+    public int? ClusterId { get; init; }
+
+    /// <summary>The name of that cluster.</summary>
+    public string? ClusterName { get; init; }
+
     /// <summary>The number of orders that were not cancelled.</summary>
     public required int Orders { get; init; }
 

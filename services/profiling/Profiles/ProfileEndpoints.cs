@@ -2,6 +2,7 @@ using Ecom.Algorithms.Segmentation;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Profiling.Clusters;
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Segments;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -70,7 +71,7 @@ internal static class ProfileEndpoints
     }
 
     private static async Task<Results<Ok<SegmentsResponse>, ProblemHttpResult>> GetSegments(
-        CurrentSegments current, SegmentStore store, CancellationToken cancellation)
+        CurrentSegments current, SegmentStore store, ClusterStore clusters, CancellationToken cancellation)
     {
         if (current.Served is not { } served)
         {
@@ -90,12 +91,13 @@ internal static class ProfileEndpoints
                 .. served.Model.Segments.Select(one => SegmentResponse.From(
                     one.Name,
                     sizes.GetValueOrDefault(one.Name),
-                    centres.GetValueOrDefault(one.Name) ?? Unscale(served.Model.Scaling, one.Centroid))),
+                    centres.GetValueOrDefault(one.Name) ?? [0, 0, 0])),
             ],
             Clusters =
             [
-                .. (served.Model.Clusters ?? served.Model.Segments).Select((one, at) => SegmentResponse.From(
-                    $"Cluster {at + 1}", one.Customers, Unscale(served.Model.Scaling, one.Centroid))),
+                .. from one in await clusters.ListAsync(cancellation)
+                   let centre = new[] { one.TypicalRecencyDays, one.TypicalOrders, one.TypicalSpent }
+                   select SegmentResponse.From(one.Name, one.Customers, centre) with { Description = one.Description },
             ],
         });
     }
@@ -124,10 +126,6 @@ internal static class ProfileEndpoints
         paging.LinkNext(customers, limit, customer => customer);
         return TypedResults.Ok(customers);
     }
-
-    // Centroids are z-scores of log1p values.
-    private static double[] Unscale(RfmScaling scaling, double[] centroid) =>
-        [.. centroid.Select((score, at) => Math.Exp((score * scaling.Deviations[at]) + scaling.Means[at]) - 1)];
 }
 
 /// <summary>The segmentation currently in use.</summary>
@@ -141,17 +139,17 @@ internal sealed record SegmentsResponse
 
     public required IReadOnlyList<SegmentResponse> Segments { get; init; }
 
-    /// <summary>The clusters that k-means found, with their sizes at the time of training.</summary>
+    /// <summary>The clusters. GET /v1/clusters also has their numbers and conditions.</summary>
     public required IReadOnlyList<SegmentResponse> Clusters { get; init; }
 }
 
-/// <summary>A segment with its size and typical values.</summary>
+/// <summary>A segment with its size and typical values, which are 0 if it is empty.</summary>
 internal sealed record SegmentResponse
 {
     public required string Name { get; init; }
 
-    /// <summary>What the segment's customers have in common. Null for a cluster.</summary>
-    public string? Description => SegmentNames.Describe(Name);
+    /// <summary>What its customers have in common.</summary>
+    public string? Description { get; init; }
 
     /// <summary>The number of customers in the segment.</summary>
     public required long Customers { get; init; }
@@ -168,6 +166,7 @@ internal sealed record SegmentResponse
     public static SegmentResponse From(string name, long customers, double[] centre) => new()
     {
         Name = name,
+        Description = SegmentNames.Describe(name),
         Customers = customers,
         TypicalRecencyDays = Math.Round(centre[0], 2),
         TypicalOrders = Math.Round(centre[1], 2),

@@ -2,6 +2,7 @@ using System.Data;
 using Ecom.Messaging;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Behaviour;
+using Ecom.Profiling.Clusters;
 using Ecom.Profiling.Disputes;
 using Ecom.Profiling.Events;
 using Ecom.Profiling.Predictions;
@@ -18,6 +19,7 @@ internal sealed class ProfileStore(
     InterestStore interests,
     TimeProvider clock,
     CustomerScoreWriter scores,
+    ClusterStore clusters,
     ReplenishmentStore replenishments,
     AudienceMemberStore audiences)
 {
@@ -98,9 +100,15 @@ internal sealed class ProfileStore(
         var interestsById = await interests.ReadAsync(connection, causes.Keys, cancellation);
         var before = await ProfileTableStore.BuildAsync(connection, causes.Keys, interestsById, cancellation);
         var scored = await scores.ScoreAsync(connection, causes.Keys, cancellation);
+        var eligible = before.Where(one => one.Orders > 0 || one.ClusterId is not null).Select(one => one.CustomerId);
+        var clustered = await clusters.AssignAsync(
+            connection, [.. eligible.Where(id => !causes[id].IsOnlyVisit)], cancellation);
         var changes = before
             .Select(profile => profile with { Predictions = scored.GetValueOrDefault(profile.CustomerId) })
             .Select(profile => new ProfileChange(profile, assign(profile), causes[profile.CustomerId]))
+            .Select(change => clustered.TryGetValue(change.After.CustomerId, out var cluster)
+                ? change with { After = change.After with { ClusterId = cluster?.Id, ClusterName = cluster?.Name } }
+                : change)
             .ToArray();
         await cache([.. changes.Select(change => change.After)]);
         await SaveSegmentsAsync(connection, changes, cancellation);

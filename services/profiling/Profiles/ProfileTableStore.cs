@@ -31,6 +31,9 @@ internal static class ProfileTableStore
     // The columns that are added to the profile "p" when it is read.
     private const string Extras = $"""
         segment, segment_version, segment_since,
+        (select cluster_id from customer_clusters k where k.customer_id = p.customer_id) as cluster_id,
+        (select (select name from clusters where cluster_id = k.cluster_id)
+         from customer_clusters k where k.customer_id = p.customer_id) as cluster_name,
         (select to_char(birthday, 'MM-DD') from birthdays where birthdays.customer_id = p.customer_id) as birthday,
         exists (select from known_fraud f where f.customer_id = p.customer_id) as is_known_fraud,
         {Disputed} as disputed

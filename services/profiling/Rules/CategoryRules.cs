@@ -22,7 +22,7 @@ internal sealed class CategoryRules
         _levels =
         [
             .. Enumerable.Range(0, paths.Values.Select(path => path.Length).DefaultIfEmpty().Max()).Select(level =>
-                bought.ToCategories(id => paths.GetValueOrDefault(id, []).ElementAtOrDefault(level)))
+                bought.Replace(RuleItems.Categories, id => paths.GetValueOrDefault(id, []).ElementAtOrDefault(level)))
                 .Where(level => level.ItemCount > 1),
         ];
     }

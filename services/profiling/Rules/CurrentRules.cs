@@ -25,12 +25,13 @@ internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger
             || (_unlisted.Length > 0 && (await store.ReadProductsAsync(_unlisted, cancellation)).Count > 0);
         if (await store.ReadNewestAsync(isStale ? 0 : _served.RunId, cancellation) is { } newest)
         {
+            var listed = newest.Products.Values.SelectMany(one => new[] { one.ProductId, one.GroupId }).ToHashSet();
             _unlisted = [.. newest.Rules.SelectMany(FindUnlisted).Distinct()];
             _served = new ServedRules(
                 newest.RunId, newest.Rules.Where(rule => !FindUnlisted(rule).Any()), newest.Products);
 
-            IEnumerable<string> FindUnlisted(MinedRule rule) => hasCatalogue && rule.Between == RuleItems.Products
-                ? rule.Antecedent.Append(rule.Consequent).Where(id => !newest.Products.ContainsKey(id))
+            IEnumerable<string> FindUnlisted(MinedRule rule) => hasCatalogue && rule.Between != RuleItems.Categories
+                ? rule.Antecedent.Append(rule.Consequent).Where(id => !listed.Contains(id))
                 : [];
         }
 
@@ -47,12 +48,15 @@ internal sealed class ServedRules
     private readonly BasketCompletion _customers;
     private readonly ILookup<(string Between, string? Segment), MinedRule> _lists;
     private readonly IReadOnlyDictionary<string, RuleProduct> _products;
+    private readonly Dictionary<string, RuleProduct> _groups;
 
     public ServedRules(
         long runId, IEnumerable<MinedRule> rules, IReadOnlyDictionary<string, RuleProduct> products)
     {
         RunId = runId;
         _products = products;
+        _groups = products.Values.Where(one => one.GroupId is not null).DistinctBy(one => one.GroupId)
+            .ToDictionary(one => one.GroupId!, one => one with { Name = one.GroupName ?? one.GroupId! });
         _lists = rules.ToLookup(rule => (rule.Between, rule.Segment));
         var shop = List(RuleItems.Products);
         _indexes = shop
@@ -109,7 +113,7 @@ internal sealed class ServedRules
     /// <summary>Returns the name of a rule's item, or the id of a product that is not in the catalogue.</summary>
     public string GetName(MinedRule rule, string id) => rule.Between == RuleItems.Categories
         ? CategoryPath.GetName(id)
-        : _products.GetValueOrDefault(id)?.Name ?? id;
+        : Find(rule, id)?.Name ?? id;
 
     /// <summary>Filters rules to those that involve a category or its contents.</summary>
     /// <param name="rules">The rules.</param>
@@ -123,8 +127,14 @@ internal sealed class ServedRules
         bool IsWithin(MinedRule rule, string id) => known.TryGetValue(id, out var isWithin)
             ? isWithin
             : known[id] = CategoryPath.ContainsLevels(
-                rule.Between == RuleItems.Categories ? id : _products.GetValueOrDefault(id)?.Category ?? "", category);
+                rule.Between == RuleItems.Categories ? id : Find(rule, id)?.Category ?? "", category);
     }
+
+    /// <summary>Returns the group of a product in a rule. Any other id is returned as it is.</summary>
+    public string GetGroup(string id) => _products.GetValueOrDefault(id)?.GroupId ?? id;
+
+    private RuleProduct? Find(MinedRule rule, string id) =>
+        (rule.Between == RuleItems.Groups ? _groups.GetValueOrDefault(id) : null) ?? _products.GetValueOrDefault(id);
 
     private AssociationRule ToIndexes(MinedRule rule) => new()
     {

@@ -32,6 +32,19 @@ internal sealed record MinedRule
 
     /// <summary>The p-value, corrected for the number of rules tested. Null in runs of older versions.</summary>
     public double? PValue { get; init; }
+
+    /// <summary>
+    /// Returns by how much the lower end of the confidence's 99% Wilson interval exceeds the consequent's usual share.
+    /// </summary>
+    public double GetEvidence()
+    {
+        const double Z = 2.576;
+
+        var centre = Baskets + (Z * Z / 2);
+        var margin = Z * Math.Sqrt((Baskets * (1 - Confidence)) + (Z * Z / 4));
+        var usualShare = Confidence / Lift;
+        return ((centre - margin) / (AntecedentBaskets + (Z * Z))) - usualShare;
+    }
 }
 
 /// <summary>The product details that association rules need.</summary>
@@ -40,6 +53,11 @@ internal sealed record RuleProduct
     public required string ProductId { get; init; }
 
     public required string Name { get; init; }
+
+    /// <summary>The variant group, or null if the product has no variants.</summary>
+    public string? GroupId { get; init; }
+
+    public string? GroupName { get; init; }
 
     /// <summary>A path such as "Home / Lights", or empty if the product has no category.</summary>
     public required string Category { get; init; }

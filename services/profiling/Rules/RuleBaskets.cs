@@ -18,15 +18,15 @@ internal sealed class RuleBaskets
         All = [.. orders.Select(order => Array.ConvertAll(order.Products, id => numbers[id]))];
     }
 
-    private RuleBaskets(RuleBaskets products, Func<string, string?> getCategory)
+    private RuleBaskets(RuleBaskets products, string between, Func<string, string?> getItem)
     {
-        (_orders, _between) = (products._orders, RuleItems.Categories);
-        var categories = Array.ConvertAll(products._ids, id => getCategory(id));
-        _ids = [.. categories.OfType<string>().Distinct().Order(StringComparer.Ordinal)];
+        (_orders, _between) = (products._orders, between);
+        var items = Array.ConvertAll(products._ids, id => getItem(id));
+        _ids = [.. items.OfType<string>().Distinct().Order(StringComparer.Ordinal)];
         var numbers = IndexIds(_ids);
-        var categoryNumbers = Array.ConvertAll(categories, category => category is null ? -1 : numbers[category]);
+        var itemNumbers = Array.ConvertAll(items, item => item is null ? -1 : numbers[item]);
         All = Array.ConvertAll(products.All, basket => basket
-            .Select(product => categoryNumbers[product]).Where(number => number >= 0).ToArray());
+            .Select(product => itemNumbers[product]).Where(number => number >= 0).ToArray());
     }
 
     /// <summary>One basket per order, in the same order. A basket may repeat an item.</summary>
@@ -35,9 +35,10 @@ internal sealed class RuleBaskets
     /// <summary>The number of distinct items.</summary>
     public int ItemCount => _ids.Length;
 
-    /// <summary>Returns the baskets with products replaced by their categories.</summary>
-    /// <param name="getCategory">Gets a product's category. Products without one are omitted.</param>
-    public RuleBaskets ToCategories(Func<string, string?> getCategory) => new(this, getCategory);
+    /// <summary>Returns the baskets with products replaced by their categories or groups.</summary>
+    /// <param name="between">One of <see cref="RuleItems"/>.</param>
+    /// <param name="getItem">Gets a product's replacement. Products without one are omitted.</param>
+    public RuleBaskets Replace(string between, Func<string, string?> getItem) => new(this, between, getItem);
 
     /// <summary>Returns the baskets of a segment's customers, or all baskets for null.</summary>
     public int[][] ForSegment(string? segment) =>

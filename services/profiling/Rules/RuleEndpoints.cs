@@ -2,6 +2,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Profiling.Segments;
+using Ecom.Rules.Syntax;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -18,8 +19,8 @@ internal static class RuleEndpoints
             .WithName(nameof(GetRules))
             .WithSummary("Lists association rules between products or categories.")
             .WithDescription(
-                "The between parameter selects products or categories. The rules cover all baskets or those of one "
-                + "segment's customers, and are sorted by confidence, lift or support.")
+                "The rules cover all baskets or those of one segment's customers. For example, "
+                + "between=groups&sort=evidence lists the best-founded pairs of products, regardless of variants.")
             .ProducesProblem(StatusCodes.Status404NotFound)
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/baskets/complete", CompleteBasket)
@@ -90,12 +91,12 @@ internal static class RuleEndpoints
 /// <summary>An association rule with the names of its products or categories.</summary>
 internal sealed record RuleResponse
 {
-    /// <summary>The antecedent: product ids, or a category path such as "Home / Lights".</summary>
+    /// <summary>The antecedent: product or group ids, or a category path such as "Home / Lights".</summary>
     public required IReadOnlyList<string> From { get; init; }
 
     public required IReadOnlyList<string> FromNames { get; init; }
 
-    /// <summary>The consequent: a product id or a category path.</summary>
+    /// <summary>The consequent: a product or group id, or a category path.</summary>
     public required string To { get; init; }
 
     public required string ToName { get; init; }
@@ -131,6 +132,11 @@ internal sealed record RuleResponse
     /// </summary>
     public required string Source { get; init; }
 
+    /// <summary>
+    /// The condition for an audience of the customers who kept the antecedent and never bought the consequent.
+    /// </summary>
+    public required string Condition { get; init; }
+
     public static RuleResponse Create(MinedRule rule, ServedRules served) => new()
     {
         From = rule.Antecedent,
@@ -145,5 +151,26 @@ internal sealed record RuleResponse
         Conviction = rule.Confidence < 1 ? (1 - (rule.Confidence / rule.Lift)) / (1 - rule.Confidence) : null,
         PValue = rule.PValue,
         Source = rule.Source,
+        Condition = WriteCondition(rule),
     };
+
+    private static string WriteCondition(MinedRule rule)
+    {
+        var item = rule.Between switch
+        {
+            RuleItems.Categories => "category",
+            RuleItems.Groups => "group",
+            _ => "product",
+        };
+        var bought = rule.Antecedent.Select(id => $"{CountOrders(id, " and kept >= 1")} >= 1");
+
+        // A product can follow itself, and is then offered to its buyers.
+        var missing = new[] { rule.Consequent }.Except(rule.Antecedent).Select(id => $"{CountOrders(id, "")} == 0");
+        string[] segment = rule.Segment is null ? [] : [$"segment == {Quote(rule.Segment)}"];
+        return string.Join(" and ", bought.Concat(missing).Concat(segment));
+
+        string CountOrders(string id, string more) => $"count_events(\"Order Completed\", {item} == {Quote(id)}{more})";
+
+        static string Quote(string text) => ExpressionText.Write(new TextLiteral(text));
+    }
 }

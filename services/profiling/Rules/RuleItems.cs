@@ -8,5 +8,8 @@ internal static class RuleItems
     /// <summary>Categories of the same level, so that none contains another.</summary>
     public const string Categories = "categories";
 
-    public static readonly string[] All = [Products, Categories];
+    /// <summary>Products with all their variants. A product without variants is its own group.</summary>
+    public const string Groups = "groups";
+
+    public static readonly string[] All = [Products, Categories, Groups];
 }

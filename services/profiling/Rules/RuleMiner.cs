@@ -7,8 +7,8 @@ namespace Ecom.Profiling.Rules;
 internal sealed record MinedRules
 {
     /// <summary>
-    /// The rules of each source, best first and starting with the exact ones, followed by the segment and category
-    /// rules.
+    /// The rules of each source, best first and starting with the exact ones, followed by the segment, category
+    /// and group rules.
     /// </summary>
     public required IReadOnlyList<MinedRule> Rules { get; init; }
 
@@ -39,6 +39,7 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
     {
         var bought = new RuleBaskets(orders);
         string[] segments = [.. orders.SelectMany(order => order.Segments).Distinct().Order(StringComparer.Ordinal)];
+        var groups = new GroupRules(bought, products);
         var minCount = GetMinCount(bought.All.Length);
         var learnt = BasketRules.Learn(bought.All, CreateOptions(minCount), cancellation);
         return new MinedRules
@@ -51,6 +52,8 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
                 .. MineSegments(bought, segments, learnt.MinimumCount, cancellation),
                 .. new CategoryRules(bought, products).Mine(
                     [null, .. segments], options.Value.MinimumBaskets, options.Value.MinimumConfidence, cancellation),
+                .. segments.Prepend(null).SelectMany(segment =>
+                    groups.Mine(segment, options.Value.MinimumBaskets, options.Value.MinimumConfidence, cancellation)),
             ],
             MinimumBaskets = learnt.MinimumCount,
             LimitReached = options.Value.MinimumSupport is not null && learnt.MinimumCount > minCount,

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace Ecom.Profiling.Rules;
 
 /// <summary>The query parameters for listing association rules.</summary>
-/// <param name="Between">The kind of item: products or categories.</param>
+/// <param name="Between">The kind of item: products, categories, or groups of variants.</param>
 /// <param name="Segment">Counts only the baskets of this segment's customers.</param>
 /// <param name="Category">
 /// Returns only rules about this category or its contents, such as "Lights" or "Home / Lights".
@@ -12,7 +12,7 @@ namespace Ecom.Profiling.Rules;
 /// <param name="Product">Returns only rules that contain this product.</param>
 /// <param name="MinLift">The minimum lift.</param>
 /// <param name="MinConfidence">The minimum confidence.</param>
-/// <param name="Sort">The sort order: confidence, lift or support.</param>
+/// <param name="Sort">The sort order: confidence, lift, support or evidence.</param>
 /// <param name="Limit">The maximum number of rules to return.</param>
 /// <param name="Source">How the rules were found: exact, pair, customers or later.</param>
 /// <param name="MaxPValue">The maximum p-value.</param>
@@ -29,7 +29,7 @@ internal sealed record RuleQuery(
     [FromQuery(Name = "maxPValue")] double? MaxPValue = null)
 {
     private const int MaxLimit = 500;
-    private static readonly string[] _sortOrders = ["confidence", "lift", "support"];
+    private static readonly string[] _sortOrders = ["confidence", "lift", "support", "evidence"];
 
     /// <summary>Returns the validation error, or null if the query is valid.</summary>
     public string? Validate(int offset)
@@ -44,7 +44,7 @@ internal sealed record RuleQuery(
 
         if (Source != RuleSource.Exact && (Segment is not null || Between != RuleItems.Products))
         {
-            return $"Rules of a segment and between categories are all exact: leave out source={Source}.";
+            return $"Rules of a segment and between categories or groups are all exact: leave out source={Source}.";
         }
 
         if (Category is not null && string.IsNullOrWhiteSpace(CategoryPath.Clean(Category)))
@@ -60,16 +60,18 @@ internal sealed record RuleQuery(
     /// <summary>Returns the requested page of rules.</summary>
     public IEnumerable<MinedRule> Select(ServedRules served, int offset)
     {
+        var item = Between == RuleItems.Groups && Product is not null ? served.GetGroup(Product) : Product;
         var rules = served.List(Between, Segment).Where(rule => rule.Source == Source
             && rule.Lift >= MinLift
             && (MaxPValue is null || rule.PValue <= MaxPValue)
             && rule.Confidence >= MinConfidence
-            && (Product is null || rule.Consequent == Product || rule.Antecedent.Contains(Product)));
+            && (item is null || rule.Consequent == item || rule.Antecedent.Contains(item)));
         rules = Category is null ? rules : served.InCategory(rules, CategoryPath.CleanFilter(Category.Trim()));
         var sorted = Sort switch
         {
             "lift" => rules.OrderByDescending(rule => rule.Lift),
             "support" => rules.OrderByDescending(rule => rule.Support),
+            "evidence" => rules.OrderByDescending(rule => rule.GetEvidence()),
             _ => rules,
         };
         return sorted.Skip(offset).Take(Limit);

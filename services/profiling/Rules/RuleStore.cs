@@ -50,16 +50,20 @@ internal sealed class RuleStore(NpgsqlDataSource database)
     public Task<bool> HasCatalogueAsync(CancellationToken cancellation) =>
         database.ExecuteScalarAsync<bool>("select exists (select from products)", null, cancellation);
 
-    /// <summary>Returns product details by id.</summary>
+    /// <summary>Returns product details by id, including those of the variants of some groups.</summary>
     public async Task<IReadOnlyDictionary<string, RuleProduct>> ReadProductsAsync(
-        IEnumerable<string> ids, CancellationToken cancellation)
+        IEnumerable<string> ids, CancellationToken cancellation, params string[] groups)
     {
         const string Sql = """
-            select product_id, name, array_to_string(categories, ' / ') as category
+            select product_id, name, group_id, group_name, array_to_string(categories, ' / ') as category
             from products where product_id = any(@ids)
+            union
+            select product_id, name, group_id, group_name, array_to_string(categories, ' / ')
+            from products where cardinality(@groups) > 0 and group_id = any(@groups)
             """;
 
-        var rows = await database.QueryAsync<RuleProduct>(Sql, new { ids = ids.Distinct().ToArray() }, cancellation);
+        var rows = await database.QueryAsync<RuleProduct>(
+            Sql, new { ids = ids.Distinct().ToArray(), groups }, cancellation);
         return rows.ToDictionary(product => product.ProductId);
     }
 
@@ -155,8 +159,8 @@ internal sealed class RuleStore(NpgsqlDataSource database)
         }
 
         var rules = await database.QueryAsync<MinedRule>(Rules, new { runId }, cancellation);
-        var products = await ReadProductsAsync(
-            rules.SelectMany(rule => rule.Antecedent.Append(rule.Consequent)), cancellation);
+        string[] ids = [.. rules.SelectMany(rule => rule.Antecedent.Append(rule.Consequent)).Distinct()];
+        var products = await ReadProductsAsync(ids, cancellation, groups: ids);
         return (runId, rules, products);
     }
 }

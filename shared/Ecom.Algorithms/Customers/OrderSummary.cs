@@ -1,13 +1,16 @@
+using System.Numerics.Tensors;
+
 namespace Ecom.Algorithms.Customers;
 
 /// <summary>What a customer's orders say about their habits. Orders on the same day in UTC count as one.</summary>
 /// <param name="History">Their frequency, recency and age, in weeks.</param>
-/// <param name="MeanValue">The mean value of a day with orders.</param>
+/// <param name="MeanValue">The mean value of a day with orders, in which one outsized day is capped.</param>
 /// <param name="Rhythm">How regularly they order.</param>
 internal sealed record OrderSummary(PurchaseHistory History, double MeanValue, OrderRhythm Rhythm)
 {
     private const long Day = 86_400_000;
     private const double Week = 7;
+    private const double MaxValueRatio = 3;
 
     public int Count => History.Repeats + 1;
 
@@ -22,18 +25,31 @@ internal sealed record OrderSummary(PurchaseHistory History, double MeanValue, O
         }
 
         var (first, today) = (orders[0].AtMs / Day, (nowMs - 1) / Day);
-        var (last, gaps, squares, spent) = (first, 0, 0.0, 0.0);
+        var (last, gaps, squares) = (first, 0, 0.0);
+        var dayValues = new double[orders.Length];
         for (var at = 0; at < orders.Length && orders[at].AtMs < nowMs; at++)
         {
             var gap = (orders[at].AtMs / Day) - last;
             (last, gaps, squares) = (last + gap, gaps + Math.Sign(gap), squares + (gap * gap));
-            spent += orders[at].Value;
+            dayValues[gaps] += orders[at].Value;
         }
 
         return new OrderSummary(
             new PurchaseHistory(gaps, (last - first) / Week, (today - first) / Week),
-            spent / (gaps + 1),
+            GetCappedMean(dayValues.AsSpan(0, gaps + 1)),
             OrderRhythm.Create(gaps, last - first, squares, today - last));
+    }
+
+    // One purchase far above several others is a poor guide to the next.
+    private static double GetCappedMean(Span<double> values)
+    {
+        values.Sort();
+        if (values is [_, .., > 0 and var second, var largest])
+        {
+            values[^1] = Math.Min(largest, MaxValueRatio * second);
+        }
+
+        return TensorPrimitives.Sum<double>(values) / values.Length;
     }
 }
 

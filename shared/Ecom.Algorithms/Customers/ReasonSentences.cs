@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Segmentation;
 using static System.FormattableString;
 
 namespace Ecom.Algorithms.Customers;
@@ -125,7 +126,7 @@ public sealed class ReasonSentences
         return Create(CustomerRow.Frequency, count, weight, weight switch
         {
             > 0 => $"Has ordered {text}",
-            < 0 when count <= 4 && days >= count * Month => $"Has ordered only {text}",
+            < 0 when count < SegmentRules.MinLoyalOrders && days >= count * Month => $"Has ordered only {text}",
             _ => null,
         });
     }

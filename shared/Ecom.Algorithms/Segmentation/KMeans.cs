@@ -1,3 +1,5 @@
+using System.Numerics.Tensors;
+
 namespace Ecom.Algorithms.Segmentation;
 
 /// <summary>k-means clustering with k-means++ initialisation and restarts.</summary>
@@ -23,12 +25,14 @@ public static class KMeans
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Iterations, 1, nameof(options));
 
         var random = new Random(options.Seed);
-        var best = new Run(points, dimensions, []);
+        var blocks = new PointBlocks(points, dimensions);
+        var best = new Run(points, blocks, dimensions, []);
         for (var restart = 0; restart < options.Restarts; restart++)
         {
-            var start = new KMeansStart(points, dimensions).Centroids(options.Clusters, random);
-            var run = new Run(points, dimensions, start);
-            run.Descend(options.Iterations);
+            var start = options.Start?.Select(centre => centre.ToArray()).ToList()
+                ?? new KMeansStart(points, blocks, dimensions).Centroids(options.Clusters, random);
+            var run = new Run(points, blocks, dimensions, start);
+            run.Descend(options.Iterations, options.Tolerance);
             if (restart == 0 || run.Inertia < best.Inertia)
             {
                 best = run;
@@ -38,21 +42,22 @@ public static class KMeans
         return best.ToClustering();
     }
 
-    private sealed class Run(double[] points, int dimensions, List<double[]> centroids)
+    private sealed class Run(double[] points, PointBlocks blocks, int dimensions, List<double[]> centroids)
     {
         private readonly int _count = points.Length / dimensions;
         private readonly int[] _labels = new int[points.Length / dimensions];
+        private readonly double[] _distances = new double[points.Length / dimensions];
 
         public double Inertia { get; private set; } = double.PositiveInfinity;
 
-        public void Descend(int iterations)
+        public void Descend(int iterations, double tolerance)
         {
             for (var iteration = 0; iteration < iterations; iteration++)
             {
                 var before = Inertia;
                 Assign();
                 Centre();
-                if (before - Inertia <= 1e-12 * Inertia)
+                if (before - Inertia <= tolerance * Inertia)
                 {
                     break;
                 }
@@ -83,24 +88,8 @@ public static class KMeans
 
         private void Assign()
         {
-            var inertia = 0.0;
-            for (var point = 0; point < _count; point++)
-            {
-                var (label, minDistance) = (0, double.PositiveInfinity);
-                for (var cluster = 0; cluster < centroids.Count; cluster++)
-                {
-                    var distance = Distance.Squared(Point(point), centroids[cluster]);
-                    if (distance < minDistance)
-                    {
-                        (label, minDistance) = (cluster, distance);
-                    }
-                }
-
-                _labels[point] = label;
-                inertia += minDistance;
-            }
-
-            Inertia = inertia;
+            blocks.FindNearest(centroids, _labels, _distances);
+            Inertia = _distances.Sum();
         }
 
         // A cluster that lost its last point keeps its centre.
@@ -111,10 +100,8 @@ public static class KMeans
             for (var point = 0; point < _count; point++)
             {
                 sizes[_labels[point]]++;
-                for (var axis = 0; axis < dimensions; axis++)
-                {
-                    sums[(_labels[point] * dimensions) + axis] += points[(point * dimensions) + axis];
-                }
+                var sum = sums.AsSpan(_labels[point] * dimensions, dimensions);
+                TensorPrimitives.Add(sum, Point(point), sum);
             }
 
             for (var cluster = 0; cluster < sizes.Length; cluster++)
@@ -142,6 +129,12 @@ public sealed record KMeansOptions
     /// <summary>The maximum number of Lloyd iterations per start, at least 1. Default 300.</summary>
     public int Iterations { get; init; } = 300;
 
+    /// <summary>The relative gain in inertia below which a start ends. Default 1e-12.</summary>
+    public double Tolerance { get; init; } = 1e-12;
+
+    /// <summary>The centres to start from. By default, k-means++ draws them.</summary>
+    public IReadOnlyList<double[]>? Start { get; init; }
+
     /// <summary>Seed. Default 1.</summary>
     public int Seed { get; init; } = 1;
 }
@@ -160,7 +153,7 @@ public sealed record Clustering
 }
 
 /// <summary>k-means++: first centres, each drawn by its squared distance from those before it.</summary>
-internal sealed class KMeansStart(double[] points, int dimensions)
+internal sealed class KMeansStart(double[] points, PointBlocks blocks, int dimensions)
 {
     private readonly int _count = points.Length / dimensions;
 
@@ -204,11 +197,8 @@ internal sealed class KMeansStart(double[] points, int dimensions)
     private double[] Nearer(double[] nearest, int centre)
     {
         var nearer = new double[_count];
-        for (var point = 0; point < _count; point++)
-        {
-            nearer[point] = Math.Min(nearest[point], Distance.Squared(Point(point), Point(centre)));
-        }
-
+        blocks.FindNearest([Point(centre).ToArray()], new int[_count], nearer);
+        TensorPrimitives.Min<double>(nearer, nearest, nearer);
         return nearer;
     }
 

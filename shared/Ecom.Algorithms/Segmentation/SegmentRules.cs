@@ -19,7 +19,8 @@ internal static class SegmentRules
     // About three in ten customers have a higher z-score.
     private const double High = 0.5;
 
-    private const int MinLoyalOrders = 3;
+    internal const int MinLoyalOrders = 3;
+    private const int MinOverdueDays = 30;
     private const int RecentDays = 14;
     private const int MinHibernatingDays = 90;
     private const int MaxLapsedDays = 180;
@@ -29,10 +30,25 @@ internal static class SegmentRules
     {
         var lapsed = Math.Min(lapsedDays, MaxLapsedDays);
         var factor = signals.Previous == SegmentNames.NeedAttention || IsInactive(signals.Previous) ? Hysteresis : 1;
-        var isDoubtful = signals.Active < Likely * factor || signals.Buys < Unlikely * factor;
-        return row.Monetary > 0 && !isDoubtful && (signals.Buys >= Likely * factor || row.RecencyDays < lapsed)
-            ? GetActiveName(row, signals, scaling.Transform(row))
-            : GetInactiveName(row, signals, Math.Max(lapsed, MinHibernatingDays));
+        var doubt = IsInactive(signals.Previous) ? Hysteresis : 1;
+        var isRecent = row.RecencyDays < lapsed;
+        var willReturn = signals.Buys is { } buys ? buys > Likely * factor : isRecent;
+        var isDoubtful = signals.Active < Likely * doubt || signals.Buys < Unlikely * doubt;
+        if (row.Monetary > 0 && !isDoubtful && !IsOverdue(row) && (willReturn || isRecent))
+        {
+            return willReturn ? GetActiveName(row, signals, scaling.Transform(row)) : SegmentNames.NeedAttention;
+        }
+
+        return GetInactiveName(row, signals, Math.Max(lapsed, MinHibernatingDays));
+    }
+
+    // Two orders, or a burst within a week, show no habit.
+    private static bool IsOverdue(RfmValues row)
+    {
+        var span = row.AgeDays - row.RecencyDays;
+        var usualGap = span / (row.Frequency - 1.0);
+        return row is { Frequency: >= MinLoyalOrders, RecencyDays: > MinOverdueDays }
+            && span >= 7 && row.RecencyDays > 2 * usualGap;
     }
 
     private static string GetActiveName(RfmValues row, SegmentSignals signals, double[] point)

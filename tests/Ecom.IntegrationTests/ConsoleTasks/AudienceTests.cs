@@ -55,6 +55,27 @@ public sealed class AudienceTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task A_marketer_turns_products_that_sell_together_into_an_audience()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/customer-reports?between=categories");
+        var card = tab.Card("What sells together");
+        await tab.FillAsync("Category", "<b>None", card);
+        await tab.SeeAsync("No pair stands out", card);
+        await tab.GoToAsync("/customer-reports?between=categories");
+        await card.GetByLabel("Between").SelectOptionAsync("");
+        await Expect(card.Locator("tbody a[href^='/products']").First).ToBeVisibleAsync();
+        await tab.CheckLayoutAsync("sells-together");
+
+        var pair = await card.Locator("tbody a[href^='/products']").AllInnerTextsAsync();
+        await card.GetByRole(AriaRole.Link, new() { Name = "Create audience" }).First.ClickAsync();
+        await Expect(GetGroup(tab, "Condition 2")).ToBeVisibleAsync();
+        await tab.CheckLayoutAsync("rule-audience");
+        await tab.Button("Save audience").ClickAsync();
+        await Expect(tab.Page.Locator("h1")).ToHaveTextAsync($"Bought {pair[0]} but not {pair[1]}");
+        await shop.As(Roles.Marketer).PostAsync("profiling", $"/v1{new Uri(tab.Page.Url).AbsolutePath}/retire");
+    }
+
+    [Fact]
     public async Task A_wrong_formula_and_a_colleagues_edit_lose_nothing_typed()
     {
         var colleague = shop.As(Roles.Marketer, 2);

@@ -30,6 +30,7 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await ReadOldSalesAsync();
         await ImportUnknownFileAsync();
         await ReadImportedSalesAsync();
+        await SaveClusterAsAudienceAsync();
         await CorrectWrongImportAsync();
         await LinkVisitByPixelAsync();
         await Assert.AllAsync(MonthDelivery.RunAll(shop).ToArray(), month => month);
@@ -173,6 +174,27 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         Assert.InRange(sizes.Count, 2, 20);
         Assert.Equal(Buyers, sizes.Sum(size => int.Parse(size, CultureInfo.InvariantCulture)));
         await Expect(tab.Card("Segments")).Not.ToContainTextAsync("No segment");
+    }
+
+    // The file has no categories, so the six ranges are found by the products' names.
+    private async Task SaveClusterAsAudienceAsync()
+    {
+        await Eventually.ReadAsync(
+            () => shop.As(Roles.Viewer).GetAsync("profiling", "/v1/clusters"),
+            found => found["clusters"]!.AsArray().Count(one => (int)one!["customers"]! == Buyers / 6) == 6);
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/customer-reports");
+        var links = tab.Card("Clusters").Locator("tr:has-text('Teapot') a");
+        await links.First.ClickAsync();
+        await tab.SeeAsync("20 results");
+        await tab.Page.Locator("tbody a").First.ClickAsync();
+        await tab.SeeAsync("Teapot", tab.Card("Details"));
+
+        await tab.GoToAsync("/customer-reports");
+        await links.Last.ClickAsync();
+        await tab.SeeAsync("20 match", tab.Card("Live size"));
+        await tab.CheckLayoutAsync("cluster-audience");
+        await tab.Button("Save audience").ClickAsync();
+        await Expect(tab.Page.Locator("h1")).ToContainTextAsync("Teapot");
     }
 
     // The wrong file has other numbers, days, buyers and quantities. The final verification covers every service.

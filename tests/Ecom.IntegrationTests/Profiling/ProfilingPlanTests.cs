@@ -3,6 +3,7 @@ using Ecom.Profiling;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Campaigns;
+using Ecom.Profiling.Clusters;
 using Ecom.Profiling.Conditions;
 using Ecom.Profiling.Events;
 using Ecom.Profiling.Predictions;
@@ -79,6 +80,15 @@ public sealed class ProfilingPlanTests(Backends backends)
 
         // These tables have twice as many rows as any other.
         await AssertCheapAsync<InterestStore>(store => store.ReadAsync(connection, batch, default), max: Many);
+    }
+
+    [Fact]
+    public async Task A_buyer_is_read_for_clustering_without_reading_the_others()
+    {
+        await using var connection = await Database.OpenConnectionAsync();
+
+        await AssertCheapAsync<ClusterStore>(
+            async _ => Assert.Single(await BuyerReader.ReadAsync(connection, ["c1"], default)));
     }
 
     [Fact]

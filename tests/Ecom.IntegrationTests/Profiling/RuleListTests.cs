@@ -43,6 +43,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
             [("cup", "tea", 3, 4), ("tea", "cup", 3, 4)],
             champions.Select(one => (one.From.Single(), one.To, one.Baskets, one.FromBaskets)).Order());
         var rule = champions.Single(one => one.To == "cup");
+        Assert.EndsWith("== 0 and segment == \"Champions\"", rule.Condition);
         Assert.Equal((0.6, 0.75, 0.9375), (rule.Support, rule.Confidence, Math.Round(rule.Lift, 9)));
         Assert.Equal((0.8, 1), (Math.Round(rule.Conviction!.Value, 9), rule.PValue!.Value));
         Assert.Equal(["jam", "tea"], (await ReadAsync("/v1/rules?segment=Loyal")).Select(one => one.To).Order());
@@ -97,6 +98,39 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
 
         async Task<IEnumerable<string>> FromAsync(string category) =>
             (await ReadAsync($"/v1/rules?category={category}")).Select(one => one.From.Single());
+    }
+
+    [Fact]
+    public async Task Variants_share_one_rule_whose_condition_finds_the_buyers_who_lack_the_second_product()
+    {
+        const string Jeans = "jeans \"slim\"";
+        await PublishAsync(Listed("s", 1, "Trousers") with { Group = Jeans, GroupName = "Slim Jeans" });
+        await PublishAsync(Listed("m", 1, "Trousers") with { Group = Jeans, GroupName = "Slim Jeans" });
+        await DescribeAsync("belt", "Belts");
+        await DescribeAsync("tea", "Tea");
+        await DescribeAsync("jam", "Jam");
+        await OrderAsync("small", 1, [.. Enumerable.Repeat<string[]>(["s", "belt"], 6), ["s"]]);
+        await OrderAsync("medium", 1, [.. Enumerable.Repeat<string[]>(["m", "belt"], 6), ["m"], ["m"]]);
+
+        // Both orders with jam have tea, but so have half of all orders.
+        await OrderAsync("other", 1, [.. Enumerable.Repeat<string[]>(["tea"], 13), ["tea", "jam"], ["tea", "jam"]]);
+        await SettleAsync();
+        await MineAsync();
+
+        var rules = await ReadAsync("/v1/rules?between=groups&sort=evidence");
+        Assert.Equal(
+            [("Slim Jeans", 12, 12), ("belt", 12, 15)],
+            rules.Select(one => (one.ToName, one.Baskets, one.FromBaskets)));
+        Assert.Equal(2, (await ReadAsync("/v1/rules?between=groups&product=s&category=Trousers")).Count);
+        var categories = await ReadAsync("/v1/rules?between=categories&sort=evidence");
+        Assert.Equal(["Trousers", "Belts", "Tea"], categories.Select(one => one.To));
+        foreach (var condition in new[] { rules[1].Condition, categories[1].Condition })
+        {
+            using var preview = await Service.CreateClient("read")
+                .PostAsJsonAsync("/v1/audiences/preview?countAll=true", new { purpose = "marketing", condition });
+            var counts = await preview.Content.ReadFromJsonAsync<JsonElement>();
+            Assert.Equal(3, counts.GetProperty("matching").GetInt32());
+        }
     }
 
     [Fact]
@@ -176,6 +210,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         List<string> FromNames,
         string To,
         string ToName,
+        string Condition,
         double Support,
         double Confidence,
         double Lift,

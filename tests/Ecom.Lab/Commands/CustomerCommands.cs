@@ -63,6 +63,24 @@ internal static class CustomerCommands
                 parsed.GetRequiredValue(log).FullName, run.Threads, run.Seed, Report, run.Cancellation).Run());
     }
 
+    public static Command Clusters()
+    {
+        var log = Log();
+        log.Required = false;
+        return With(
+            new Command("clusters", "Clusters the buyers of a shop, by default the simulated fashion shop.") { log },
+            (parsed, run) =>
+            {
+                var file = parsed.GetValue(log);
+                var buyers = file is null
+                    ? ClusterBuyers.FromFashion(new() { Seed = run.Seed })
+                    : ClusterBuyers.FromRetail(OnlineRetailFile.Read(file.FullName));
+                return buyers.Length > 0
+                    ? new ClustersEvaluation(buyers, run.Seed, Report, run.Cancellation).Run(file?.Name ?? "fashion")
+                    : throw new SetupException($"{file}: no sale in it names its customer.");
+            });
+    }
+
     public static Command FirstOrder()
     {
         var days = new Option<int>("--days")

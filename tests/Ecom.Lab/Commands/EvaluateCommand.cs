@@ -35,6 +35,7 @@ internal static class EvaluateCommand
         ReplayCommand.CreateYear(),
         CustomerCommands.Rules(),
         CustomerCommands.Segments(),
+        CustomerCommands.Clusters(),
         CustomerCommands.FirstOrder(),
         CustomerCommands.Basket(),
         DecisionsCommand.Create(),

@@ -4,6 +4,7 @@ using Ecom.Profiling.Audiences.Calendar;
 using Ecom.Profiling.Audiences.References;
 using Ecom.Profiling.Events;
 using Ecom.Rules.Checking;
+using Ecom.Rules.Syntax;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -36,6 +37,7 @@ internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop, Time
         ["group"] = "select coalesce(group_id, product_id), name from products where not is_charge",
         ["attribute"] = "select jsonb_object_keys(attributes), null from products",
         ["device"] = "select unnest(array['desktop', 'mobile', 'tablet']), null",
+        ["cluster"] = "select cluster_id::text, name from clusters",
         ["audience"] = "select name, null from audiences where retired_at is null",
     };
 
@@ -116,6 +118,14 @@ internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop, Time
             notes.Add("There are no predictions yet, so conditions on them match nobody.");
         }
 
+        foreach (var id in ConditionValues.GetConstants(condition.Rule, "cluster").OfType<NumberLiteral>())
+        {
+            if (!await ExistsAsync("select from clusters where cluster_id = @Value", new { id.Value }))
+            {
+                notes.Add($"There is no cluster {id.Value}. The customer overview lists the current clusters.");
+            }
+        }
+
         var products = CalendarFieldQuery.NamedProducts.Replace("{0}", "@name", StringComparison.Ordinal);
         foreach (var (function, name) in Measure.FindAll(condition.Text))
         {
@@ -140,5 +150,5 @@ internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop, Time
 
 /// <summary>A value that a condition can use.</summary>
 /// <param name="Value">The value.</param>
-/// <param name="Label">The name of one of a group's products, or null for other values.</param>
+/// <param name="Label">The name of a cluster or of one of a group's products, or null for other values.</param>
 internal sealed record Suggestion(string Value, string? Label);

@@ -35,7 +35,7 @@ public sealed class SegmentRulesTests
                 Assert.False(name is "At risk" or "About to sleep" or "Hibernating" or "Lost"
                     && (signals.Buys >= 0.5 || signals.DaysSinceVisit <= 14 || row.RecencyDays <= 14));
                 Assert.False(name is "Champions" or "Loyal" or "Big spenders" or "Promising"
-                    && (signals.Active < 0.5 || row.Monetary <= 0));
+                    && (signals.Active < 0.5 || signals.Buys <= 0.5 || row.Monetary <= 0));
                 Assert.False(name is "Champions" && signals.Buys < 0.5);
                 Assert.False(name is "Hibernating" or "Lost" && row.RecencyDays < 90);
                 Assert.Equal(name, model.Assign(row, signals with { Previous = name }).Name);
@@ -63,11 +63,13 @@ public sealed class SegmentRulesTests
     [InlineData("Big spenders", 5, 2, 900, 0.6)]
     [InlineData("Promising", 5, 2, 50, 0.6)]
     [InlineData("Need attention", 5, 4, 0, 0.6)]
+    [InlineData("Need attention", 20, 2, 900, 0.45)]
+    [InlineData("Need attention", 68, 6, 900, 0.6)]
     [InlineData("At risk", 60, 9, 900, 0.2)]
     [InlineData("About to sleep", 31, 1, 50, 0.2)]
     [InlineData("Hibernating", 90, 1, 50, 0.2)]
     [InlineData("Lost", 180, 2, 50, 0.05)]
     public void Every_segment_can_occur(string name, int recency, int orders, double spent, double buys) =>
         Assert.Equal(
-            name, _model.Assign(new(0, recency, orders, spent) { AgeDays = 200 }, new(null, buys, buys, null)).Name);
+            name, _model.Assign(new(0, recency, orders, spent) { AgeDays = 200 }, new(null, buys, 0.9, null)).Name);
 }
