@@ -1,5 +1,4 @@
 using Ecom.Hosting.Http;
-using Ecom.Profiling;
 using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);

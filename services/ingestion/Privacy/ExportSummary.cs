@@ -37,7 +37,7 @@ internal static partial class ExportSummary
             [.. documents[service].Select(one => JsonSerializer.SerializeToElement(one, JsonSerializerOptions.Web))];
 
         IEnumerable<string?> ListNames(string list) =>
-            profiling.SelectMany(one => one.Items(list)).Select(one => one.Text("name"));
+            profiling.SelectMany(one => one.Items(list)).Select(one => one.Text("audience") ?? one.Text("name"));
     }
 
     private static IEnumerable<string> DescribePerson(JsonElement own) =>

@@ -1,4 +1,5 @@
 using Ecom.Profiling.Audiences.References;
+using Ecom.Profiling.Conditions;
 using Ecom.Profiling.Profiles;
 using Ecom.Rules.Evaluation;
 

@@ -1,4 +1,3 @@
-using Ecom.Profiling.Conditions;
 using Ecom.Profiling.Events;
 using Ecom.Storage.Postgres;
 using Npgsql;

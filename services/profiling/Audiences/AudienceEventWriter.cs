@@ -1,6 +1,6 @@
 using System.Text;
 using Ecom.Messaging;
-using Ecom.Profiling.Campaigns;
+using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

@@ -1,6 +1,5 @@
 using Ecom.Messaging;
-using Ecom.Profiling.Campaigns;
-using Ecom.Profiling.Conditions;
+using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Profiles;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;

@@ -1,6 +1,6 @@
 using Ecom.Features;
+using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Audiences.References;
-using Ecom.Profiling.Campaigns;
 using Ecom.Profiling.Conditions;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;

@@ -1,4 +1,4 @@
-using Ecom.Profiling.Campaigns;
+using Ecom.Profiling.Audiences.Campaigns;
 
 namespace Ecom.Profiling.Audiences;
 

@@ -1,3 +1,4 @@
+using Ecom.Profiling.Conditions;
 using Ecom.Rules.Evaluation;
 using Ecom.Rules.Syntax;
 

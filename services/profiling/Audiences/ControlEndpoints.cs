@@ -2,7 +2,7 @@ using Ecom.Algorithms.Evaluation;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Profiling.Campaigns;
+using Ecom.Profiling.Audiences.Campaigns;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Profiling.Audiences;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ecom.Profiling.Conditions;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
 using Npgsql;

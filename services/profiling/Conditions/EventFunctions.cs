@@ -1,4 +1,4 @@
-using Ecom.Profiling.Audiences;
+using Ecom.Profiling.Events;
 using Ecom.Rules;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Syntax;
@@ -8,8 +8,8 @@ namespace Ecom.Profiling.Conditions;
 /// <summary>Turns the event functions of a condition, and the open cart, into customer fields.</summary>
 internal static class EventFunctions
 {
-    public const string Count = "count_events";
-    public const string MinutesSince = "minutes_since";
+    public const string Count = EventStore.CountFunction;
+    public const string MinutesSince = EventStore.SinceFunction;
     public const string MinutesSinceCart = "minutes_since_cart";
 
     private const string CountCart = "count_cart";

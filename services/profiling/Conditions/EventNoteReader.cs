@@ -1,4 +1,5 @@
 using Ecom.Contracts.Payments;
+using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Events;
 using Ecom.Rules.Syntax;
 using Ecom.Storage.Postgres;

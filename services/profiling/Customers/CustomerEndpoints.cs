@@ -1,7 +1,6 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Profiling.Privacy;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -62,8 +61,8 @@ internal static class CustomerEndpoints
         return TypedResults.Ok(all);
     }
 
-    private static Task<IReadOnlyList<ExportedAudience>> ListCustomerAudiences(
-        string customerId, CustomerExportStore store, CancellationToken cancellation) =>
+    private static Task<List<ExportedAudience>> ListCustomerAudiences(
+        string customerId, CustomerListStore store, CancellationToken cancellation) =>
         store.ReadAudiencesAsync(customerId, cancellation);
 
     private static ValidationProblem? Validate(CustomerFilter filter, Dictionary<string, string[]> errors)

@@ -47,6 +47,17 @@ internal sealed class CustomerListStore(NpgsqlDataSource database, Shop shop, Ti
     private const string Age = "extract(year from @now at time zone @zone) - p.birth_year";
     private const string Days = "greatest(0, floor(extract(epoch from @now - p.last_order_at) / 86400))";
 
+    public Task<List<ExportedAudience>> ReadAudiencesAsync(string customerId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select audience_id, name as audience, purpose, entered_at, is_control
+            from audience_members join audiences using (audience_id)
+            where customer_id = @customerId and retired_at is null order by entered_at, name
+            """;
+
+        return database.QueryAsync<ExportedAudience>(Sql, new { customerId }, cancellation);
+    }
+
     public Task<long> CountAsync(CustomerFilter filter, CancellationToken cancellation) =>
         database.ExecuteScalarAsync<long>(
             $"select count(*) {Tables} where {GetCondition(filter)}", GetArguments(filter), cancellation);
@@ -153,4 +164,19 @@ internal sealed record ListedCustomer
 
     /// <summary>When the customer entered the audience that the request names.</summary>
     public DateTimeOffset? EnteredAt { get; init; }
+}
+
+/// <summary>An audience that a customer belongs to.</summary>
+internal sealed record ExportedAudience
+{
+    public required Guid AudienceId { get; init; }
+
+    public required string Audience { get; init; }
+
+    public required string Purpose { get; init; }
+
+    public required DateTimeOffset EnteredAt { get; init; }
+
+    /// <summary>Whether the customer is in the audience's control group.</summary>
+    public required bool IsControl { get; init; }
 }

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Features;
-using Ecom.Profiling.Conditions;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -12,6 +11,9 @@ namespace Ecom.Profiling.Events;
 /// <summary>Stores interactions and custom events in the table <c>events</c>. Each event is stored once.</summary>
 internal sealed class EventStore(NpgsqlDataSource database, TimeProvider clock)
 {
+    /// <summary>The functions with which conditions read events.</summary>
+    public const string CountFunction = "count_events", SinceFunction = "minutes_since";
+
     /// <summary>Selects the names of events, and then null, by skipping through the index.</summary>
     public const string Names = """
         with recursive names as (
@@ -25,7 +27,7 @@ internal sealed class EventStore(NpgsqlDataSource database, TimeProvider clock)
     /// <summary>Whether an audience may depend on stored events.</summary>
     public const string IsUsed = $"""
         exists (select from audiences
-            where retired_at is null and condition ~ '{EventFunctions.Count}|{EventFunctions.MinutesSince}')
+            where retired_at is null and condition ~ '{CountFunction}|{SinceFunction}')
         """;
 
     /// <summary>Selects the customers who may own the rows of "touched".</summary>

@@ -1,7 +1,7 @@
 using Dapper;
 using Ecom.Algorithms.Customers;
 using Ecom.Profiling.Disputes;
-using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Events;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

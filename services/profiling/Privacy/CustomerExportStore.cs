@@ -8,17 +8,6 @@ namespace Ecom.Profiling.Privacy;
 /// <summary>Reads the data stored about a customer besides the profile, for an export.</summary>
 internal sealed class CustomerExportStore(NpgsqlDataSource database)
 {
-    public Task<IReadOnlyList<ExportedAudience>> ReadAudiencesAsync(string customerId, CancellationToken cancellation)
-    {
-        const string Sql = """
-            select audience_id, name as audience, purpose, entered_at, is_control
-            from audience_members join audiences using (audience_id)
-            where customer_id = @customerId and retired_at is null order by entered_at, name
-            """;
-
-        return ReadAsync<ExportedAudience>(Sql, new { customerId }, cancellation);
-    }
-
     public Task<IReadOnlyList<ExportedCampaign>> ReadCampaignsAsync(string customerId, CancellationToken cancellation)
     {
         const string Sql = """
@@ -61,21 +50,6 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
 
 /// <summary>The day on which a customer is expected to need a product again.</summary>
 internal sealed record ExportedReplenishment(string ProductId, DateOnly DueOn);
-
-/// <summary>An audience that a customer belongs to.</summary>
-internal sealed record ExportedAudience
-{
-    public required Guid AudienceId { get; init; }
-
-    public required string Audience { get; init; }
-
-    public required string Purpose { get; init; }
-
-    public required DateTimeOffset EnteredAt { get; init; }
-
-    /// <summary>Whether the customer is in the audience's control group.</summary>
-    public required bool IsControl { get; init; }
-}
 
 /// <summary>A campaign that includes a customer.</summary>
 internal sealed record ExportedCampaign

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Profiling.Customers;
 using Ecom.Profiling.Destinations;
 using Ecom.Profiling.Disputes;
 using Ecom.Profiling.Events;
@@ -10,10 +11,11 @@ namespace Ecom.Profiling.Privacy;
 
 /// <summary>Collects the data stored about a customer or guest.</summary>
 internal sealed class CustomerExporter(
-    ProfileStore profiles,
+    ProfileReader profiles,
     ProfileCache cache,
     LivePredictions predictions,
     CustomerExportStore holdings,
+    CustomerListStore customers,
     EventStore events,
     PaymentOutcomeStore outcomes,
     DestinationExportReader destinations,
@@ -38,7 +40,7 @@ internal sealed class CustomerExporter(
             await outcomes.ListAsync(customerId, cancellation),
             await holdings.ReadReplenishmentsAsync(customerId, cancellation),
             await predictions.PredictAsync(customerId, cancellation),
-            await holdings.ReadAudiencesAsync(customerId, cancellation),
+            await customers.ReadAudiencesAsync(customerId, cancellation),
             await holdings.ReadCampaignsAsync(customerId, cancellation),
             await destinations.ReadAsync(customerId, cancellation),
             await holdings.ReadProductsAsync(customerId, cancellation));

@@ -1,6 +1,6 @@
 using Ecom.Contracts.Customers;
+using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Behaviour;
-using Ecom.Profiling.Campaigns;
 using Ecom.Profiling.Destinations;
 using Ecom.Profiling.Disputes;
 using Ecom.Profiling.Profiles;

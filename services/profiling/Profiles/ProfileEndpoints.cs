@@ -42,7 +42,7 @@ internal static class ProfileEndpoints
     private static async Task<Results<ProfileJson, ValidationProblem, ProblemHttpResult>> GetProfile(
         string customerId,
         ProfileCache cache,
-        ProfileStore profiles,
+        ProfileReader profiles,
         NextProducts products,
         CancellationToken cancellation,
         int nextProducts = 0)

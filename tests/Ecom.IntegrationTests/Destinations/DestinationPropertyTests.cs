@@ -1,6 +1,6 @@
 using Ecom.IntegrationTests.Profiling;
 using Ecom.IntegrationTests.Recommendation;
-using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.Configuration;

@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Dapper;
-using Ecom.Profiling.Campaigns;
+using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Npgsql;

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Profiles;
-using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Refresh;
 using Ecom.Storage.Retention;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

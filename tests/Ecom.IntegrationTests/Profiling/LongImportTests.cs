@@ -1,4 +1,4 @@
-using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;

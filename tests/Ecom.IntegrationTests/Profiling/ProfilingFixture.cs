@@ -7,7 +7,7 @@ using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Profiles;
 using Ecom.Profiling;
-using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;

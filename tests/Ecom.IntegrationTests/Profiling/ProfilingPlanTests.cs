@@ -1,14 +1,15 @@
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Profiling;
 using Ecom.Profiling.Audiences;
+using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Behaviour;
-using Ecom.Profiling.Campaigns;
 using Ecom.Profiling.Clusters;
-using Ecom.Profiling.Conditions;
 using Ecom.Profiling.Events;
+using Ecom.Profiling.Merges;
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Privacy;
 using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Refresh;
 using Ecom.Profiling.Segments;
 using Ecom.Testing.Infrastructure;
 using Xunit;

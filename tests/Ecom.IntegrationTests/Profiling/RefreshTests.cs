@@ -1,6 +1,7 @@
 using Ecom.Messaging;
 using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Ecom.Hosting;
 using Ecom.Profiling;
-using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Refresh;
 using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

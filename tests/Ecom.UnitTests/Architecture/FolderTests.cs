@@ -18,6 +18,11 @@ public sealed class FolderTests
             "DataHealth", "Events", "Formats", "Imports", "Connectors", "Privacy", "Retention", "Operations",
             "Restores", "Scripts",
         ],
+        ["Profiling"] =
+        [
+            "Disputes", "Events", "Behaviour", "Conditions", "Replenishment", "Customers", "Clusters", "Segments",
+            "Predictions", "Profiles", "Audiences", "Rules", "Destinations", "Privacy", "Refresh", "Merges", "Reports",
+        ],
         ["Analytics"] =
         [
             "Tables", "Peers", "Visits", "Customers", "Products", "Sales", "Messages", "Replay", "Stats", "OrderLists",

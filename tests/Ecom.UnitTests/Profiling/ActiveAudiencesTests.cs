@@ -1,4 +1,5 @@
 using Ecom.Profiling.Audiences;
+using Ecom.Profiling.Conditions;
 
 namespace Ecom.UnitTests.Profiling;
 

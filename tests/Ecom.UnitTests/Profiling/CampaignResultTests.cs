@@ -1,4 +1,4 @@
-using Ecom.Profiling.Campaigns;
+using Ecom.Profiling.Audiences.Campaigns;
 using Xunit.Abstractions;
 using static Ecom.UnitTests.Profiling.SimulatedGroup;
 

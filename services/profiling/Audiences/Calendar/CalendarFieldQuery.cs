@@ -1,3 +1,4 @@
+using Ecom.Profiling.Conditions;
 using Ecom.Rules.Checking;
 
 namespace Ecom.Profiling.Audiences.Calendar;

@@ -4,7 +4,7 @@ using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Behaviour;
+namespace Ecom.Profiling.Merges;
 
 /// <summary>Moves the history of a merged customer. Where both have a trait, the remaining one's is kept.</summary>
 internal sealed class MergeStore(NpgsqlDataSource database, ErasedIds erased, CustomerIdCache ids)

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using Ecom.Algorithms.Customers;
 using Ecom.Profiling.Audiences;
+using Ecom.Profiling.Predictions;
 using Microsoft.Extensions.Options;
 
-namespace Ecom.Profiling.Predictions;
+namespace Ecom.Profiling.Refresh;
 
 /// <summary>
 /// Scores all customers again when the model changes or the last run is old, so that they can be sorted and used in

@@ -1,10 +1,10 @@
-using Ecom.Profiling.Audiences;
+using Ecom.Profiling.Conditions;
 using Ecom.Profiling.Events;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Conditions;
+namespace Ecom.Profiling.Audiences;
 
 /// <summary>
 /// Advances the time at which the windows of events end. It marks only the customers with an event that has just

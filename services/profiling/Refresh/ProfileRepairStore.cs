@@ -4,7 +4,7 @@ using Ecom.Storage.Postgres;
 using Ecom.Storage.Redis;
 using Npgsql;
 
-namespace Ecom.Profiling.Profiles;
+namespace Ecom.Profiling.Refresh;
 
 /// <summary>
 /// Saves checkpoints of the profiles in Redis. After a Redis crash it marks the customers written since the last

@@ -1,10 +1,10 @@
 using Ecom.Contracts.Orders;
 using Ecom.Ledger;
-using Ecom.Profiling.Behaviour;
+using Ecom.Profiling.Events;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Events;
+namespace Ecom.Profiling.Behaviour;
 
 /// <summary>
 /// Stores pages of ingestion's log together with the progress. It changes no totals, so a message that also arrives

@@ -2,7 +2,7 @@ using System.Data;
 using System.Text.Json;
 using Dapper;
 
-namespace Ecom.Profiling.Profiles;
+namespace Ecom.Profiling.Events;
 
 /// <summary>Maps a JSON column to and from a value.</summary>
 internal sealed class JsonColumnReader<TValue> : SqlMapper.TypeHandler<TValue>

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>A message to an audience, whose effect is measured against a control group.</summary>
 internal sealed record Campaign

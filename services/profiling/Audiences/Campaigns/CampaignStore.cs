@@ -1,11 +1,11 @@
 using Dapper;
 using Ecom.Hosting.Http;
-using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Events;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>Saves, cancels and lists campaigns.</summary>
 internal sealed class CampaignStore(NpgsqlDataSource database, TimeProvider clock)

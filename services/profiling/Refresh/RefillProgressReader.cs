@@ -4,7 +4,7 @@ using Ecom.Storage.Postgres;
 using Ecom.Storage.Redis;
 using Npgsql;
 
-namespace Ecom.Profiling.Profiles;
+namespace Ecom.Profiling.Refresh;
 
 /// <summary>Reports the progress of <see cref="ProfileRepairStore"/> in the health check of every replica.</summary>
 internal sealed class RefillProgressReader(

@@ -1,7 +1,6 @@
 using Ecom.Algorithms.Evaluation;
-using Ecom.Profiling.Audiences;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>Whether an audience is large enough to show a rise in buyers in four of five campaigns.</summary>
 internal sealed record SizeCheck

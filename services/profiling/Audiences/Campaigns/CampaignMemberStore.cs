@@ -1,8 +1,7 @@
-using Ecom.Profiling.Audiences;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>Maintains the members and the control group of each campaign.</summary>
 /// <remarks>

@@ -1,10 +1,11 @@
 using Ecom.Algorithms.Customers;
+using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Profiles;
 using Ecom.Profiling.Segments;
 using Ecom.Storage.Erasure;
 using Npgsql;
 
-namespace Ecom.Profiling.Predictions;
+namespace Ecom.Profiling.Refresh;
 
 /// <summary>Computes predictions for customers and stores them in the <c>predictions</c> table.</summary>
 internal sealed class CustomerScoreWriter(

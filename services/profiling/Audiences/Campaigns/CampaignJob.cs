@@ -1,6 +1,6 @@
 using Ecom.Storage.Jobs;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>Measures each campaign every hour and when its window ends, and then daily until it is final.</summary>
 internal sealed class CampaignJob(CampaignResultStore results, Leases leases, ILogger<CampaignJob> logger)

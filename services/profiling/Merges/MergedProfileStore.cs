@@ -1,10 +1,11 @@
 using Ecom.Messaging;
 using Ecom.Profiling.Audiences;
-using Ecom.Profiling.Campaigns;
+using Ecom.Profiling.Audiences.Campaigns;
+using Ecom.Profiling.Profiles;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Profiles;
+namespace Ecom.Profiling.Merges;
 
 /// <summary>Replaces the two profiles of a merged customer with one.</summary>
 internal sealed class MergedProfileStore(

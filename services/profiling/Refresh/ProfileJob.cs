@@ -1,14 +1,14 @@
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Audiences.Calendar;
+using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Behaviour;
-using Ecom.Profiling.Campaigns;
-using Ecom.Profiling.Predictions;
+using Ecom.Profiling.Profiles;
 using Ecom.Profiling.Replenishment;
 using Ecom.Profiling.Segments;
 using Ecom.Storage.Jobs;
 using Microsoft.Extensions.Options;
 
-namespace Ecom.Profiling.Profiles;
+namespace Ecom.Profiling.Refresh;
 
 /// <summary>
 /// Rebuilds changed profiles in batches. A failed batch stays marked and is retried. All profiles are rebuilt when the

@@ -1,9 +1,10 @@
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Segments;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Segments;
+namespace Ecom.Profiling.Refresh;
 
 /// <summary>Finds the customers whose segment no longer agrees with their predictions or their last visit.</summary>
 internal static class SegmentDriftStore

@@ -1,7 +1,6 @@
-using Ecom.Profiling.Conditions;
 using Ecom.Rules.Checking;
 
-namespace Ecom.Profiling.Audiences;
+namespace Ecom.Profiling.Conditions;
 
 /// <summary>How the value of a field is read.</summary>
 internal enum FieldForm

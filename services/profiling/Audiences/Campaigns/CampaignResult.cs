@@ -1,7 +1,6 @@
 using Ecom.Algorithms.Evaluation;
-using Ecom.Profiling.Audiences;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>What both groups of a campaign ordered in its window, and the difference.</summary>
 internal sealed record CampaignResult

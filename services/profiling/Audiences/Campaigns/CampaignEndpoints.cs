@@ -2,13 +2,12 @@ using System.Security.Claims;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Profiling.Audiences;
 using Ecom.Shops;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>The endpoints for planning campaigns and reading their results.</summary>
 internal static class CampaignEndpoints

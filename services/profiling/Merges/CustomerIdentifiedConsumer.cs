@@ -1,9 +1,9 @@
 using Ecom.Contracts.Customers;
 using Ecom.Messaging;
-using Ecom.Profiling.Profiles;
+using Ecom.Profiling.Behaviour;
 using MassTransit;
 
-namespace Ecom.Profiling.Behaviour;
+namespace Ecom.Profiling.Merges;
 
 /// <summary>Stores a customer's traits and consents, links a browser, or merges two customers.</summary>
 [Batched(InBundles = true)]

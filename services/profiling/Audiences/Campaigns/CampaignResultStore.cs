@@ -1,7 +1,7 @@
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>Adds up what the groups of a campaign ordered, and deletes its members once the result is final.</summary>
 internal sealed class CampaignResultStore(NpgsqlDataSource database, TimeProvider clock)

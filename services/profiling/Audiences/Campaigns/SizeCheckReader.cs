@@ -1,7 +1,7 @@
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Campaigns;
+namespace Ecom.Profiling.Audiences.Campaigns;
 
 /// <summary>Estimates how many of an audience would order without a campaign, and checks its size.</summary>
 /// <remarks>

@@ -1,8 +1,9 @@
 using Ecom.Hosting.Keys;
+using Ecom.Profiling.Profiles;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Ecom.Profiling.Profiles;
+namespace Ecom.Profiling.Refresh;
 
 /// <summary>The endpoints for rebuilding every profile in Redis from the tables.</summary>
 internal static class RefreshEndpoints

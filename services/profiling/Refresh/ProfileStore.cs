@@ -5,12 +5,12 @@ using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Clusters;
 using Ecom.Profiling.Disputes;
 using Ecom.Profiling.Events;
-using Ecom.Profiling.Predictions;
+using Ecom.Profiling.Profiles;
 using Ecom.Profiling.Replenishment;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Profiles;
+namespace Ecom.Profiling.Refresh;
 
 /// <summary>Rebuilds the profiles of changed customers, with their segments, predictions and audiences.</summary>
 internal sealed class ProfileStore(
@@ -23,35 +23,6 @@ internal sealed class ProfileStore(
     ReplenishmentStore replenishments,
     AudienceMemberStore audiences)
 {
-    /// <summary>
-    /// Computes a profile for a request and marks it for a refresh. Only a refresh writes to the cache, so that a newer
-    /// profile is never overwritten.
-    /// </summary>
-    /// <returns>Null for an unknown customer.</returns>
-    public async Task<CustomerProfile?> FindAsync(string customerId, CancellationToken cancellation)
-    {
-        const string RequestRefresh = """
-            insert into changed_customers (customer_id, live, visit)
-            select @customerId, false, false
-            where not exists (select from changed_customers where customer_id = @customerId)
-            """;
-
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        var interestsById = await interests.ReadAsync(connection, [customerId], cancellation);
-        var found = await ProfileTableStore.FindAsync(connection, customerId, interestsById, cancellation);
-        if (found is not null)
-        {
-            await connection.ExecuteAsync(RequestRefresh, new { customerId }, cancellation);
-            found = found with
-            {
-                Predictions = (await ScoredCustomerStore.FindAsync(connection, [customerId], cancellation))
-                    .SingleOrDefault(),
-            };
-        }
-
-        return found;
-    }
-
     /// <summary>
     /// Rebuilds a batch of changed profiles atomically. It removes their marks, computes them, calls
     /// <paramref name="assign"/> to set each segment and <paramref name="cache"/> to cache them, and publishes the
