@@ -1,4 +1,5 @@
 using Ecom.Hosting.Http;
+using Ecom.Profiling;
 using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);

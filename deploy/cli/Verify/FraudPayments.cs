@@ -48,8 +48,8 @@ internal sealed class FraudPayments
     /// <summary>Returns the events of a customer, including these payments.</summary>
     public IEnumerable<LogEvent> GetCustomerEvents(string id) =>
     [
-        .. _truth.GetEvents(id), .. _customers[id],
-        .. _truth.GetBrowsers(id).SelectMany(browser => _browsers[browser]),
+        .. _truth.GetEvents(id, _truth.GetTrustedBrowsers(id)), .. _customers[id],
+        .. _truth.GetTrustedBrowsers(id).SelectMany(browser => _browsers[browser]),
     ];
 
     /// <summary>Returns the events of a card, including these payments.</summary>

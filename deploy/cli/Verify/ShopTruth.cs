@@ -15,7 +15,7 @@ internal sealed class ShopTruth
 {
     private const long LeadMs = 30 * TimeSpan.MillisecondsPerMinute;
 
-    private readonly Dictionary<string, List<(long AtMs, string Customer)>> _signIns = [];
+    private readonly Dictionary<string, List<(long AtMs, string Customer, bool IsGuest)>> _signIns = [];
     private readonly Dictionary<string, List<LogEvent>> _customers = [];
     private readonly Dictionary<string, List<LogEvent>> _browsers = [];
     private readonly Dictionary<string, HashSet<string>> _links = [];
@@ -49,6 +49,10 @@ internal sealed class ShopTruth
     public IEnumerable<string> GetBrowsers(string customer) =>
         _links.GetValueOrDefault(customer, []).Where(id => _signIns[id].TrueForAll(one => one.Customer == customer));
 
+    /// <summary>The same for fraud, where a guest's checkout links no browser.</summary>
+    public IEnumerable<string> GetTrustedBrowsers(string customer) => _links.GetValueOrDefault(customer, []).Where(id =>
+        _signIns[id].Where(one => !one.IsGuest).Select(one => one.Customer).Distinct().SequenceEqual([customer]));
+
     /// <summary>The events in a customer's profile, including their part of shared browsers.</summary>
     public IEnumerable<LogEvent> GetProfileEvents(string customer) => GetEvents(customer).Concat(
         _links.GetValueOrDefault(customer, []).Except(GetBrowsers(customer))
@@ -56,8 +60,10 @@ internal sealed class ShopTruth
                 .Where(logEvent => FindOwner(id, logEvent) == customer)));
 
     /// <summary>The events in a customer's features, which leave out anonymous events of shared browsers.</summary>
-    public IEnumerable<LogEvent> GetEvents(string customer) =>
-        _customers[customer].Concat(GetBrowsers(customer).SelectMany(id => _browsers.GetValueOrDefault(id, [])));
+    public IEnumerable<LogEvent> GetEvents(string customer) => GetEvents(customer, GetBrowsers(customer));
+
+    public IEnumerable<LogEvent> GetEvents(string customer, IEnumerable<string> browsers) =>
+        _customers[customer].Concat(browsers.SelectMany(id => _browsers.GetValueOrDefault(id, [])));
 
     /// <summary>Returns false for a cancelled order and its refunds.</summary>
     public bool IsNotCancelled(LogEvent logEvent) => logEvent.Order is null || !_cancelled.Contains(logEvent.Order);
@@ -158,7 +164,7 @@ internal sealed class ShopTruth
         if (identified.AnonymousId is { } browser)
         {
             Get(_links, customer).Add(browser);
-            Get(_signIns, browser).Add((Ms(identified.IdentifiedAt), customer));
+            Get(_signIns, browser).Add((Ms(identified.IdentifiedAt), customer, identified.IsGuest));
         }
     }
 
@@ -230,7 +236,7 @@ internal sealed class ShopTruth
         foreach (var browser in _links.Remove(source, out var browsers) ? browsers : [])
         {
             Get(_links, target).Add(browser);
-            _signIns[browser] = _signIns[browser].ConvertAll(one => (one.AtMs, Resolve(one.Customer)));
+            _signIns[browser] = _signIns[browser].ConvertAll(one => one with { Customer = Resolve(one.Customer) });
         }
     }
 

@@ -4,6 +4,7 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Shops.Privacy;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -12,7 +13,7 @@ using Npgsql;
 namespace Ecom.Ingestion.Customers;
 
 /// <summary>Finds out which person each incoming event belongs to, in the transaction that writes it.</summary>
-internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased)
+internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased, PersonalData personal)
 {
     private const string SharedPrefix = "shared-";
 
@@ -31,7 +32,7 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
 
         IReadOnlyList<ReadEvent> resolved = merged.Count == 0 ? events : [.. events.Select(Resolve)];
         await BlockErasedAsync(connection, resolved, cancellation);
-        return merged.Count == 0 ? resolved : [.. events.Zip(resolved, WithoutTrust)];
+        return resolved;
 
         ReadEvent Resolve(ReadEvent read) => !merged.TryGetValue(read.CustomerId ?? "", out var current)
             ? read
@@ -55,6 +56,26 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
             cancellation);
         await CustomerKeyStore.AddAsync(
             connection, await FindOrderKeysAsync(connection, accepted, cancellation), backfill, cancellation);
+    }
+
+    /// <summary>Takes a guest's payment from the account, so that fraud does not judge it by that history.</summary>
+    public ReadEvent WithoutTrust(ReadEvent read)
+    {
+        if (read is not { IsGuest: true, Backfill: false, Message: PaymentAttempted payment, CustomerId: { } id }
+            || DerivedIds.IsDerived(id))
+        {
+            return read;
+        }
+
+        var browser = payment.AnonymousId ?? $"payment-{read.EventId:N}";
+        return read with
+        {
+            CustomerId = null,
+            AnonymousId = browser,
+            IsGuest = false,
+            BuyerEmailHash = CustomerKey.HashId(personal, id),
+            Message = payment with { CustomerId = null, AnonymousId = browser, PartitionKey = browser },
+        };
     }
 
     // The address on an order may be a friend's. It is a key only of a guest, or of an account that has no address of
@@ -84,26 +105,6 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
             let hash = orders[index].BuyerEmailHash!
             let key = new CustomerKey(CustomerKey.Email, hash, orders[index].BuyerIdHash ?? hash)
             select (orders[index].CustomerId!, key);
-    }
-
-    // Fraud must not judge a guest's payment by the history of the account whose address they typed.
-    private static ReadEvent WithoutTrust(ReadEvent sent, ReadEvent resolved)
-    {
-        if (resolved is not { IsGuest: true, BuyerEmailHash: not null, Backfill: false }
-            || resolved.Message is not PaymentAttempted payment
-            || !DerivedIds.IsTyped(sent.CustomerId) || DerivedIds.IsDerived(resolved.CustomerId!))
-        {
-            return resolved;
-        }
-
-        var browser = payment.AnonymousId ?? $"payment-{resolved.EventId:N}";
-        return resolved with
-        {
-            CustomerId = null,
-            AnonymousId = browser,
-            IsGuest = false,
-            Message = payment with { CustomerId = null, AnonymousId = browser, PartitionKey = browser },
-        };
     }
 
     // An order without a customer id belongs to whoever has its address. After their erasure, it stays anonymous.

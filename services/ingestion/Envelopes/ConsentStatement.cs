@@ -25,6 +25,7 @@ internal sealed record ConsentStatement(Consent Consent, DateTimeOffset Bound)
     public ConsentStatement? Reconcile(ConsentStatement? current) => (current?.Consent.Granted, Consent.Granted) switch
     {
         (true, false) when IsUnconfirmed => Concerns(current!) ? this : null,
+        _ when IsUnconfirmed && Bound == DateTimeOffset.UnixEpoch => null,
         (false, false) when IsUnconfirmed && !current!.IsUnconfirmed => null,
         (false, _) when current!.IsUnconfirmed && !IsUnconfirmed && !Replaces(current) =>
             Consent.Granted && current.Concerns(this)

@@ -70,6 +70,7 @@ internal sealed class EventGroupWriter(
         var rejected = events.Where((_, i) => outcomes[i]?.Rejection is { } why && why != ErasedEventCheck.Old);
         accepted = await consents.ApplyAsync(connection, accepted, rejected, cancellation);
         await customers.AddKeysAsync(connection, accepted, cancellation);
+        accepted = Array.ConvertAll(accepted, customers.WithoutTrust);
         await GuestStore.AddAsync(connection, personal, accepted, cancellation);
         var links = await WriteCustomersAsync(connection, accepted, cancellation);
         accepted = await GuestStore.LinkAsync(connection, accepted, cancellation);

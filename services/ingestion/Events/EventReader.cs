@@ -122,9 +122,11 @@ internal sealed class EventReader(
     private ReadEvent WithBuyer(ReadEvent read, Envelope envelope, object message)
     {
         var email = BuyerEmail.ReadKey(envelope, message, personal);
-        var isGuest = message is OrderPlaced or OrderCancelled or OrderRefunded or PaymentAttempted
-            && read.CustomerId is not null
-            && (DerivedIds.IsTyped(read.CustomerId) || envelope.Context.Object("checkout").Flag("guest") is true);
+        var isCheckout = message is OrderPlaced or OrderCancelled or OrderRefunded or PaymentAttempted
+            or CustomEvent { Name: "Order Updated" };
+        var isMarked =
+            envelope.Context.IsObject("checkout") && envelope.Context.Object("checkout").Flag("guest") is true;
+        var isGuest = read.CustomerId is { } id && (isMarked || (isCheckout && DerivedIds.IsTyped(id)));
         return read with
         {
             BuyerEmailHash = email?.ValueHash,

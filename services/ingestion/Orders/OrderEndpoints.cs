@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Hosting.Keys;
@@ -53,6 +54,10 @@ internal sealed record OrderResponse
 
     public string? CustomerId { get; init; }
 
+    /// <summary>Whether the buyer may only have typed the customer's address, without signing in.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGuest { get; init; }
+
     public string? AnonymousId { get; init; }
 
     public DateTimeOffset? PlacedAt { get; init; }
@@ -101,6 +106,7 @@ internal sealed record OrderResponse
             Status = order is null ? "missing" : state.Cancellation is null ? "placed" : "cancelled",
             Version = history.Version,
             CustomerId = order?.CustomerId,
+            IsGuest = order?.IsGuest ?? false,
             AnonymousId = order?.AnonymousId,
             PlacedAt = order?.PlacedAt,
             UpdatedAt = history.UpdatedAt,

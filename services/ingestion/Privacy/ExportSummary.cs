@@ -12,14 +12,14 @@ internal static partial class ExportSummary
     public static string Write(Dictionary<string, IReadOnlyList<object>> documents)
     {
         var (own, profiling) = (Read(PrivacyServices.Own).FirstOrDefault(), Read(PrivacyServices.Profiling));
-        var events = own.Items("events");
+        var events = own.Items("events").Where(one => one.Text("kind") != "OrderChanged");
         var payments = Read(PrivacyServices.Fraud).SelectMany(one => one.Items("payments"));
         string[] lines =
         [
             "A summary of your data",
             .. List("About you", DescribePerson(own)),
             .. List("Your consents", own.Items("consents").Select(one =>
-                $"{one.Text("purpose")}: {(one.IsTrue("granted") ? "given" : "not given")} since {Day(one, "at")}")),
+                $"{one.Text("purpose")}: {(one.IsTrue("granted") ? "yes" : "no")} (recorded for {Day(one, "at")})")),
             .. List("Your orders", DescribeOrders(own)),
             .. List("What was recorded", events.GroupBy(one => one.Text("body.name") ?? ToWords(one.Text("kind")))
                 .Select(all => $"{all.Key}: {all.Count()}, last on {all.Max(one => Day(one, "occurredAt"))}")),
@@ -50,18 +50,28 @@ internal static partial class ExportSummary
         where own.Text(fact.Path) is not null
         select $"{fact.Label}: {own.Text(fact.Path)}";
 
-    // An order that has changed has a history, which is newer than its event.
+    // An order that has changed has a history, unless it has moved to someone else.
     private static IEnumerable<string> DescribeOrders(JsonElement own)
     {
-        var logged = own.Items("events").Where(one => one.Text("kind") == "OrderPlaced").Select(one => one.At("body"));
-        return from order in own.Items("orders").UnionBy(logged, one => one.Text("orderId"))
+        var events = own.Items("events").ToLookup(one => one.Text("kind"), one => one.At("body"));
+        var unchanged = events["OrderPlaced"].ExceptBy(events["OrderChanged"].Select(GetId), GetId);
+        return from order in own.Items("orders").UnionBy(unchanged, GetId)
             let currency = order.Text("total.currency")
             where currency is not null
-            let digits = Currencies.MinorDigits(currency) ?? 0
-            let total = order.Number("total.amount") / (decimal)Math.Pow(10, digits)
+            let refunded = order.Items("refunds").Sum(refund => refund.Number("total.amount"))
             orderby order.Time("placedAt")
-            select $"{Day(order, "placedAt")}: order {order.Text("orderId")}, "
-                + $"{total?.ToString($"F{digits}", CultureInfo.InvariantCulture)} {currency}";
+            select $"{Day(order, "placedAt")}: order {GetId(order)}, {Money(order.Number("total.amount"), currency)}"
+                + (order.Text("status") == "cancelled" ? ", cancelled" : "")
+                + (refunded > 0 ? $", {Money(refunded, currency)} refunded" : "");
+
+        static string? GetId(JsonElement order) => order.Text("orderId");
+    }
+
+    private static string Money(decimal? minorUnits, string currency)
+    {
+        var digits = Currencies.MinorDigits(currency) ?? 0;
+        var amount = minorUnits / (decimal)Math.Pow(10, digits);
+        return $"{amount?.ToString($"F{digits}", CultureInfo.InvariantCulture)} {currency}";
     }
 
     private static string[] List(string title, IEnumerable<string?> items) =>
@@ -70,7 +80,8 @@ internal static partial class ExportSummary
     private static string? Day(JsonElement item, string name) =>
         item.Time(name)?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
-    private static string ToWords(string? kind) => InnerCapital().Replace(kind ?? "", " $0");
+    private static string ToWords(string? kind) =>
+        kind == "CustomerIdentified" ? "Sign-in or change of your details" : InnerCapital().Replace(kind ?? "", " $0");
 
     [GeneratedRegex("(?<=[a-z])[A-Z]")]
     private static partial Regex InnerCapital();

@@ -120,7 +120,7 @@ internal sealed class PersonEndpoints(
         matches = [.. matches.DistinctBy(match => match.CustomerId ?? match.Key.Id)];
         var isAmbiguous = matches.Count(match => !match.NeedsCheck) > 1;
         return Results.Ok(new PersonSearchResult(
-            matches.ConvertAll(match => match with { NeedsCheck = match.NeedsCheck || isAmbiguous }),
+            matches.ConvertAll(one => one with { NeedsCheck = one.NeedsCheck || one.MayBeTyped || isAmbiguous }),
             erased,
             await requests.FindAsync([.. hashes], cancellation)));
     }

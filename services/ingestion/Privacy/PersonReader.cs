@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ecom.Contracts.Orders;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Orders;
@@ -146,6 +147,16 @@ internal sealed class PersonReader(
             .ConvertAll(match => match with { Key = match.Key with { PaymentBrowsers = madeUp } });
     }
 
+    // An order without a browser has no flag, so any guest who was merged into the account may have placed it.
+    private async Task<bool> MayBeTypedAsync(OrderPlaced? order, CancellationToken cancellation)
+    {
+        const string Sql = "select merged_id from merged_customers where customer_id = @id";
+
+        return order?.CustomerId is { } id && !DerivedIds.IsTyped(id) && (order.AnonymousId is null
+            ? (await database.QueryAsync<string>(Sql, new { id }, cancellation)).Exists(DerivedIds.IsTyped)
+            : order.IsGuest);
+    }
+
     private async Task<List<PersonMatch>> FindBuyersAsync(
         PersonRequest request, string[] hashes, BuyerPayment? paid, CancellationToken cancellation)
     {
@@ -154,7 +165,9 @@ internal sealed class PersonReader(
         var order = (await orders.ReadAsync(request.OrderId!, cancellation)).Order;
         if ((order is null && paid is { IsGuest: false } ? paid.Owner : order?.CustomerId) is { } id)
         {
-            return [new(id, "order", false, request, new(id) { Hashes = hashes, IsCustomer = true })];
+            var buyer = new PersonKey(id) { Hashes = hashes, IsCustomer = true };
+            var mayBeTyped = await MayBeTypedAsync(order, cancellation);
+            return [new(id, "order", false, request, buyer) { MayBeTyped = mayBeTyped }];
         }
 
         if (await database.ExecuteScalarAsync<string>(Email, new { request.OrderId }, cancellation) is { } email
@@ -193,4 +206,9 @@ internal sealed class PersonReader(
 /// <param name="Request">The body that selects this person in an export or erasure.</param>
 /// <param name="Key">What is known about the person.</param>
 internal sealed record PersonMatch(
-    string? CustomerId, string MatchedBy, bool NeedsCheck, PersonRequest Request, [property: JsonIgnore] PersonKey Key);
+    string? CustomerId, string MatchedBy, bool NeedsCheck, PersonRequest Request, [property: JsonIgnore] PersonKey Key)
+{
+    /// <summary>Whether a guest may have placed the order with the account's address. A search warns of it.</summary>
+    [JsonIgnore]
+    public bool MayBeTyped { get; init; }
+}

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Ecom.Import.Customers;
 using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Vocabulary;
@@ -19,7 +20,13 @@ internal static partial class ConsentTime
     public static (DateTimeOffset At, DateTimeOffset Bound) Read(Fields entry, bool granted, Envelope envelope)
     {
         var receipt = EventClock.ToMicrosecond(envelope.Receipt.ReceivedAt);
-        if (entry.IsMissing("at") && granted && envelope.Context.Object("import").Flag("undated") is true)
+        var isUndated = entry.IsMissing("at") && envelope.Context.Object("import").Flag("undated") is true;
+        if (isUndated && entry.Text("source")?.EndsWith(PersonFacts.NotSubscribed, StringComparison.Ordinal) is true)
+        {
+            return (receipt, DateTimeOffset.UnixEpoch);
+        }
+
+        if (isUndated && granted)
         {
             entry.Fail(Reasons.TimestampInvalid, "at", "is missing, so this grant does not end an earlier withdrawal");
             return (Min(envelope.OccurredAt, receipt), DateTimeOffset.UnixEpoch);

@@ -36,7 +36,7 @@ internal static class ContactFields
             address is null ? Text(person, "address")
                 : Text(address, "street") is null ? null
                 : Join(", ", address, _addressParts),
-            message is OrderPlaced || DerivedIds.IsTyped(envelope.CustomerId) || person.Flag("typed") is true);
+            message is OrderPlaced || (person.Flag("typed") ?? DerivedIds.IsTyped(envelope.CustomerId)));
     }
 
     private static string? Join(string separator, Fields fields, params string[] names) =>

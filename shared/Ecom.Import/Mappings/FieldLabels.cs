@@ -26,7 +26,7 @@ public static class FieldLabels
     {
         RecordKind.Orders => "order time customer email product name quantity price linePrice total status type "
             + "discount lineDiscount lineDiscountPercent refunded returned cancelled shipping phone currency country "
-            + "category brand",
+            + "category brand buyerName",
         RecordKind.Products => "product name price cost stock location category brand group active currency",
         RecordKind.Customers => "customer email phone country region city gender birthday registered marketing "
             + "firstName buyerName street postcode",

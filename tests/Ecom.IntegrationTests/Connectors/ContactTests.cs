@@ -1,8 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ecom.Ingestion.Connectors;
-using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Postgres;
 using Xunit;
@@ -20,6 +18,8 @@ public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<Shopi
     [InlineData("form:1 not_subscribed:2", "true")]
     [InlineData("form:1 unsubscribed:2 not_subscribed:3", "false")]
     [InlineData("unsubscribed:1 subscribed", "false", false)]
+    [InlineData("not_subscribed subscribed:1", "true", false)]
+    [InlineData("subscribed:1 not_subscribed", "false", false)]
     public async Task Shopifys_state_decides_in_any_order(string steps, string granted, bool isReversible = true)
     {
         foreach (var id in isReversible ? new[] { Id, Id + 1 } : [Id])

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Http.Json;
-using Ecom.Ingestion.Events;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

@@ -77,17 +77,18 @@ public sealed partial class DeskTests
     {
         var (id, email, browser) = ($"own-{kind}", $"own-{kind}@example.org", $"other-{kind}");
         var userId = kind switch { "derived" => DerivedIds.FromEmail(email), "marked" => id, _ => null };
+        var context = new { device = new { id = browser }, checkout = new { guest = kind == "marked" } };
         await AcceptAsync([Identify(id, email, 90), .. Buy(id, $"{id}-pc", $"o-{id}", null, 90)]);
         await AcceptAsync(new
         {
-            @event = "Order Completed", userId, anonymousId = browser,
-            context = new { device = new { id = browser }, checkout = new { guest = kind == "marked" } },
+            @event = "Order Completed", userId, anonymousId = browser, context,
             properties = new { order_id = browser, email, products = new[] { new { product_id = "cup", price = 3 } } },
         });
         await Eventually.ReadAsync(() => CountAsync("profiling", $"orders where customer_id = '{id}'"), n => n == 2);
+        await AcceptAsync(new { @event = "Order Updated", userId, anonymousId = browser, context });
         await AcceptAsync(new
         {
-            @event = "Payment Attempted", userId = kind == "derived" ? userId : null, anonymousId = browser,
+            @event = "Payment Attempted", userId, anonymousId = browser, context,
             properties = new { payment_id = browser, order_id = browser, amount = 3, email },
         });
         await desk.ExportAsync(new() { CustomerId = id }, browser);
@@ -98,6 +99,7 @@ public sealed partial class DeskTests
         Assert.Equal(0, await CountAsync("fraud", $"sightings where entity = '{browser}' and customer_id = '{id}'"));
         Assert.Equal(1, await CountAsync("fraud", $"decisions where payment_id = '{browser}' and customer_id is null"));
         await FailAsync(409, desk.Client.ExportAsync(new() { AnonymousId = browser }));
+        Assert.Equal(0, await CountAsync("ingestion", $"identities where anonymous_id = '{browser}'"));
     }
 
     [Fact]
@@ -128,15 +130,18 @@ public sealed partial class DeskTests
         var ada = new PrivacySubject { Email = "ada@example.org" };
         await AcceptAsync([Identify("ada", ada.Email), .. Buy(null, "ada-pc", "o-ada", ada.Email)]);
         await desk.SendAsync(
+            new { @event = "Order Refunded", userId = "ada", properties = new { order_id = "o-ada", total = 2 } },
             Buy(null, null, "o-ada-no-id", ada.Email)[0],
             new { @event = "Order Completed", anonymousId = "ada-2", properties = new { ada.Email, note = "o-ada" } });
 
         var export = await Eventually.ReadAsync(
             async () => JsonNode.Parse(await desk.ExportAsync(ada, "o-ada"))!,
             one => one["services"]!.AsObject().All(service => service.Value!.AsArray().Count == 1));
+        var found = await SearchAsync("o-ada");
         await desk.CompleteAsync(desk.Client.EraseAsync(ada));
 
-        Assert.Matches(@"(?s)order o-ada, 12\.50 GBP.*Order Placed: 1,.*Result ""\w+"": 1", $"{export["summary"]}");
+        Assert.Matches(@"(?s)o-ada, 12\.50 GBP, 2\.00 GBP refunded.*Result ""\w+"": 1", $"{export["summary"]}");
+        Assert.Equal("ada true", found);
         Assert.Equal(2, export["services"]!["ingestion"]![0]!["rejections"]!.AsArray().Count);
         Assert.Equal(0, await CountAsync("ingestion", "rejections where payload ~ 'o-ada'"));
     }

@@ -4,6 +4,7 @@ using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Clusters;
+using Ecom.Profiling.Customers;
 using Ecom.Profiling.Events;
 using Ecom.Profiling.Merges;
 using Ecom.Profiling.Predictions;
@@ -110,7 +111,7 @@ public sealed class ProfilingPlanTests(Backends backends)
     {
         await AssertCheapAsync<CustomerExportStore>(
             async held => Assert.Single(await held.ReadProductsAsync("c1", default)));
-        await AssertCheapAsync<CustomerExportStore>(held => held.ReadAudiencesAsync("c1", default));
+        await AssertCheapAsync<CustomerListStore>(held => held.ReadAudiencesAsync("c1", default));
         var erased = new SharedTablet("b2", DateTimeOffset.UtcNow).AnnErased with
         {
             CustomerId = "c1",
