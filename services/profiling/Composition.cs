@@ -151,7 +151,8 @@ internal static class Composition
     private static void AddCampaigns(WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<CampaignStore>().AddSingleton<CampaignMemberStore>();
-        builder.Services.AddSingleton<CampaignResultStore>().AddSingleton<SizeCheckReader>().AddSingleton<ListExport>().AddSingleton<MemberContacts>();
+        builder.Services.AddSingleton<CampaignResultStore>().AddSingleton<SizeCheckReader>()
+            .AddSingleton<ListExport>().AddSingleton<MemberContacts>();
         builder.Services.AddHostedService<CampaignJob>();
         builder.AddRetention(new DataClass("campaign-members", "Who was in a campaign, counted from its end")
         {

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
+using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Envelopes;
@@ -26,7 +27,7 @@ internal static class BusinessIds
         // Nearly every event has these, so only the events that the trace follows add theirs.
         var traced = events.Where(read => read.TraceParent is not null).ToArray();
         Set("ecom.product.id", traced.SelectMany(GetProducts));
-        Set("ecom.event.id", traced.SelectMany(read => new[] { read.EventId.ToString(), read.MessageId }));
+        Set("ecom.event.id", traced.SelectMany(read => new[] { read.EventId.ToString(), GetMessageId(read) }));
 
         void Set(string name, IEnumerable<string?> ids)
         {
@@ -34,6 +35,11 @@ internal static class BusinessIds
             span.SetTag(name, known.Length > 0 ? known : null);
         }
     }
+
+    // The console hashes customer ids, but not the message id of an identify event that was made from one.
+    private static string? GetMessageId(ReadEvent read) =>
+        read is { Kind: nameof(CustomerIdentified), CustomerId: { } id }
+        && read.MessageId.Contains(id, StringComparison.Ordinal) ? null : read.MessageId;
 
     private static string? GetOrder(ReadEvent read) => read.Message switch
     {

@@ -44,6 +44,7 @@ public sealed class ContactPageTests(DemoShop shop)
         await support.CheckLayoutAsync("contact-details");
 
         await admin.GoToAsync(audience);
+        await admin.Link(Name).First.WaitForAsync();
         await admin.Button("Export").ClickAsync();
         await admin.Dialog.GetByLabel("Add names and addresses").CheckAsync();
         var file = await admin.DownloadAsync(admin.Button("Download CSV", admin.Dialog));
@@ -51,6 +52,7 @@ public sealed class ContactPageTests(DemoShop shop)
             await shop.As(Roles.Marketer).SendAsync(HttpMethod.Get, "profiling", $"/v1{audience}/export?contacts=true");
 
         Assert.Matches($"{id},{traits.email},\"?'{Regex.Escape(Name)}", file);
+        await shop.As(Roles.Admin).AssertAuditedAsync("ingestion", operation => operation.Id == "ReadContacts");
         Assert.Equal(HttpStatusCode.Forbidden, refused.StatusCode);
     }
 }

@@ -202,7 +202,7 @@ public sealed class CustomerTests(DemoShop shop)
             "profiling",
             one => one.Path.Split('/')[2]
                 is not ("webhooks" or "errors" or "retention" or "campaigns" or "destinations"));
-        await admin.AssertAuditedAsync("ingestion", one => one.Path.Split('/')[2] is "customers");
+        await admin.AssertAuditedAsync("ingestion", one => one.Path.Split('/') is [_, _, "customers", _, _]);
         foreach (var service in new[] { "ingestion", "profiling" })
         {
             var records = await admin.GetAsync(service, $"/v1/audit?actor={admin.Name}");

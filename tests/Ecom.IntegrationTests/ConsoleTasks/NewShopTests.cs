@@ -77,6 +77,9 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await tab.Button("Set tax").ClickAsync();
         await tab.FillAsync("Default tax rate", "0", tab.Dialog);
         await tab.SubmitAsync();
+        await tab.SeeAsync("Include tax", tab.Card("Tax"));
+        await tab.Button("Store contact details").ClickAsync();
+        await tab.SubmitAsync();
         await tab.GoToAsync("/");
         await Expect(tab.Page.Locator("main .badge")).ToHaveTextAsync(["Done", "To do", "To do", "To do"]);
     }

@@ -38,9 +38,9 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
     ];
 
     // The events are not imported history, and the test does not follow their trace. Not every sender can state
-    // the inputs of the ledger, which have their own tests.
+    // the inputs of the ledger, which have their own tests. So do guests.
     private static readonly string[] _unset =
-        ["Backfill", "TraceParent", "ShippingTax", "Charges", "TaxesIncluded", "TaxSettings"];
+        ["Backfill", "TraceParent", "ShippingTax", "Charges", "TaxesIncluded", "TaxSettings", "IsGuest"];
 
     private readonly Dictionary<string, ServiceHost> _hosts = [];
     private Uri _virtualHost = null!;

@@ -22,7 +22,8 @@ public sealed record Audience(
 public sealed record AvailableField(string Name, IReadOnlyList<string> Values);
 
 /// <summary>A standard audience to start from. It is not offered while data is missing.</summary>
-public sealed record AudienceTemplate(string Id, string Name, string Description, string Condition, string? MissingData);
+public sealed record AudienceTemplate(
+    string Id, string Name, string Description, string Condition, string? MissingData);
 
 /// <summary>A value that the shop uses. It has a label if it is an id.</summary>
 public sealed record Suggestion(string Value, string? Label);
