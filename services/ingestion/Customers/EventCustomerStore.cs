@@ -62,19 +62,17 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
     public ReadEvent WithoutTrust(ReadEvent read)
     {
         if (read is not { IsGuest: true, Backfill: false, Message: PaymentAttempted payment, CustomerId: { } id }
-            || DerivedIds.IsDerived(id))
+            || DerivedIds.IsDerived(id) || payment.AnonymousId is not { } browser)
         {
             return read;
         }
 
-        var browser = payment.AnonymousId ?? $"payment-{read.EventId:N}";
         return read with
         {
             CustomerId = null,
-            AnonymousId = browser,
             IsGuest = false,
             BuyerEmailHash = CustomerKey.HashId(personal, id),
-            Message = payment with { CustomerId = null, AnonymousId = browser, PartitionKey = browser },
+            Message = payment with { CustomerId = null, PartitionKey = browser },
         };
     }
 
