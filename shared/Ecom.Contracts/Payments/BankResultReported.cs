@@ -21,6 +21,15 @@ public sealed record BankResultReported
     /// <summary>As in <see cref="PaymentAttempted.Authentication"/>.</summary>
     public string? Authentication { get; init; }
 
+    /// <summary>As in <see cref="PaymentAttempted.ProviderRisk"/>.</summary>
+    public string? ProviderRisk { get; init; }
+
+    /// <summary>As in <see cref="PaymentAttempted.DeclineCode"/>.</summary>
+    public string? DeclineCode { get; init; }
+
+    /// <summary>As in <see cref="PaymentAttempted.OtherIds"/>.</summary>
+    public IReadOnlyList<string>? OtherIds { get; init; }
+
     /// <summary>Whether the processor accepted the payment; null if not reported.</summary>
     public bool? Succeeded { get; init; }
 

@@ -11,11 +11,23 @@ public sealed record PaymentAttempted
     /// <summary>The shop's payment id, unique, 1–100 characters.</summary>
     public required string PaymentId { get; init; }
 
+    /// <summary>The ids that other systems have for the same attempt; null if none is known.</summary>
+    public IReadOnlyList<string>? OtherIds { get; init; }
+
+    /// <summary>
+    /// "shop" if the report comes from the shop's order, or "provider" if it comes from the payment provider; null if
+    /// it comes from the checkout.
+    /// </summary>
+    public string? ReportedBy { get; init; }
+
     /// <summary>The id of the order being paid; null if not known yet.</summary>
     public string? OrderId { get; init; }
 
     /// <summary>Known customer; null if anonymous.</summary>
     public string? CustomerId { get; init; }
+
+    /// <summary>True if the buyer did not sign in, so that only a typed address links them to the customer.</summary>
+    public bool IsGuest { get; init; }
 
     /// <summary>The browser id; null if not provided.</summary>
     public string? AnonymousId { get; init; }
@@ -108,6 +120,18 @@ public sealed record PaymentAttempted
     /// The result of 3-D Secure: "authenticated", "attempted", "failed" or "unavailable"; null if it was not requested.
     /// </summary>
     public string? Authentication { get; init; }
+
+    /// <summary>The payment provider's own rating: "normal", "elevated" or "highest"; null if unknown.</summary>
+    public string? ProviderRisk { get; init; }
+
+    /// <summary>Why the bank declined the payment, in lower case ("stolen_card"); null if unknown.</summary>
+    public string? DeclineCode { get; init; }
+
+    /// <summary>The payment method, in lower case ("card", "paypal"); null if unknown.</summary>
+    public string? Method { get; init; }
+
+    /// <summary>The wallet that holds the card, in lower case ("apple_pay"); null if there is none.</summary>
+    public string? Wallet { get; init; }
 
     /// <summary>The goods being paid for; empty if not provided.</summary>
     public IReadOnlyList<OrderLine> Goods { get; init; } = [];

@@ -12,6 +12,20 @@ public sealed record PaymentDisputed
     /// <summary>The disputed payment.</summary>
     public required string PaymentId { get; init; }
 
+    /// <summary>The order that was paid, which finds the payment if its id does not; null if unknown.</summary>
+    public string? OrderId { get; init; }
+
+    /// <summary>The sender's id of the dispute. Its newest report wins. Null if not provided.</summary>
+    public string? DisputeId { get; init; }
+
+    /// <summary>"fraud" or "other"; null in messages from earlier versions.</summary>
+    public string? Category { get; init; }
+
+    /// <summary>
+    /// "warning", "inquiry", "open", "won", "lost", "closed" or "refunded"; null in messages from earlier versions.
+    /// </summary>
+    public string? Status { get; init; }
+
     /// <summary>
     /// The reason provided, for example "fraudulent" or "product_not_received"; null if there is none.
     /// </summary>
