@@ -14,6 +14,7 @@ internal sealed class PaymentMapping(
     MoneyReader money, OrderLines orderLines, PersonalData personal, PaymentLookups lookups)
 {
     private const int StoredBinDigits = 6;
+    private const int MaxOtherIds = 10;
 
     public Mapped Attempted(Envelope envelope)
     {
@@ -67,7 +68,8 @@ internal sealed class PaymentMapping(
             PartitionKey = envelope.CustomerId ?? card?.Hash ?? paymentId,
             TraceParent = envelope.Receipt.TraceParent,
         };
-        return new Mapped(nameof(PaymentAttempted), WithBuyer(attempted, envelope)) { BusinessId = paymentId };
+        attempted = WithReport(WithBuyer(attempted, envelope), lenient);
+        return new Mapped(nameof(PaymentAttempted), attempted) { BusinessId = paymentId };
     }
 
     /// <summary>
@@ -119,6 +121,38 @@ internal sealed class PaymentMapping(
         };
     }
 
+    private static PaymentAttempted WithReport(PaymentAttempted payment, Fields sent) => payment with
+    {
+        OtherIds = ReadOtherIds(sent),
+        ReportedBy = sent.Text("reported_by") == "checkout"
+            ? null
+            : Checked(sent, "reported_by", text => text is "shop" or "provider" ? text : null),
+        ProviderRisk = Checked(sent, "provider_risk", PaymentChecks.ProviderRisk),
+        DeclineCode = sent.ShortText("decline_code")?.ToLowerInvariant(),
+        Method = sent.ShortText("payment_method")?.ToLowerInvariant(),
+        Wallet = sent.ShortText("wallet")?.ToLowerInvariant(),
+    };
+
+    private static string[]? ReadOtherIds(Fields sent)
+    {
+        if (sent.Array("other_ids") is not { } array)
+        {
+            return null;
+        }
+
+        string[] ids =
+        [
+            .. array.EnumerateArray().Take(MaxOtherIds).Select(id => CleanText.Clean(Fields.ToText(id)))
+                .OfType<string>().Where(id => id.Length <= CleanText.MaxIdLength && !Placeholders.Contains(id)),
+        ];
+        if (ids.Length < array.GetArrayLength())
+        {
+            sent.Fail(Reasons.PropertyNotKept, "other_ids", $"Must be at most {MaxOtherIds} ids.");
+        }
+
+        return ids is [] ? null : ids;
+    }
+
     private string? DescribeIp(string ip) =>
         lookups.FindIp(ip) is var (country, isProxy) and not (null, null) ? $"{country},{isProxy}" : null;
 
@@ -127,13 +161,22 @@ internal sealed class PaymentMapping(
 
     public static Mapped Disputed(Envelope envelope)
     {
-        var paymentId = envelope.Properties.RequiredId("payment_id", Reasons.PaymentIdMissing);
-        var reason = envelope.Properties.Lenient.Description("reason");
+        var sent = envelope.Properties.Lenient;
+        var (orderId, disputeId, reason) = (sent.Id("order_id"), sent.Id("dispute_id"), sent.Description("reason"));
+        var paymentId = orderId is not null && sent.IsMissing("payment_id")
+            ? DisputeTerms.OrderPrefix + orderId
+            : envelope.Properties.RequiredId("payment_id", Reasons.PaymentIdMissing);
+        var status = Checked(sent, "status", DisputeTerms.Status);
+        var category = Checked(sent, "category", DisputeTerms.Category);
         return new Mapped(nameof(PaymentDisputed), new PaymentDisputed
         {
             EventId = envelope.EventId,
             PaymentId = paymentId,
             Reason = reason,
+            OrderId = orderId,
+            DisputeId = disputeId,
+            Category = category ?? DisputeTerms.InferCategory(reason, status),
+            Status = status ?? "open",
             DisputedAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
             Backfill = envelope.Backfill,
@@ -141,8 +184,8 @@ internal sealed class PaymentMapping(
             TraceParent = envelope.Receipt.TraceParent,
         })
         {
-            // An inquiry that becomes a chargeback has a different reason, so it is not a duplicate.
-            BusinessId = reason is null ? paymentId : $"{paymentId}\n{reason}",
+            // Each state of a dispute is an event of its own.
+            BusinessId = $"{paymentId}\n{reason}\n{disputeId}\n{status}\n{category}".TrimEnd('\n'),
         };
     }
 }

@@ -28,6 +28,9 @@ public static class PaymentChecks
         ("failed", ["failed", "fail", "rejected", "denied", "n", "r"]),
         ("unavailable", ["unavailable", "not_supported", "exempted", "processing_error", "u", "c", "i"]));
 
+    private static readonly FrozenDictionary<string, string> _risks = BuildLookup(
+        ("normal", ["normal", "low"]), ("elevated", ["elevated", "medium"]), ("highest", ["highest", "high"]));
+
     // This is a property because the field initializers above use it.
     private static string[] _notChecked =>
         ["unchecked", "not_checked", "unavailable", "not_provided", "unknown", "u", "s", "r", "g", "i", "e", "c"];
@@ -49,6 +52,14 @@ public static class PaymentChecks
     /// unknown.
     /// </summary>
     public static string? Authentication(string? text) => Find(_authentications, text);
+
+    /// <summary>Normalizes a provider's rating to "normal", "elevated" or "highest", or null if unknown.</summary>
+    public static string? ProviderRisk(string? text) => Find(_risks, text);
+
+    /// <summary>Returns whether a decline code says that the card is not in its owner's hands.</summary>
+    /// <remarks>The numbers are the response codes of ISO 8583.</remarks>
+    public static bool IsFraudDecline(string? code) => code is "stolen_card" or "lost_card" or "pickup_card"
+        or "pick_up_card" or "fraudulent" or "fraud_suspected" or "04" or "07" or "41" or "43" or "59";
 
     /// <summary>
     /// Returns the text if it is a bank identification number (the first six to eight digits of a card), otherwise
