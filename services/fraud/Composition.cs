@@ -179,6 +179,7 @@ internal static class Composition
         services.AddSingleton<VectorStore>();
         services.AddSingleton<DecisionWriter>();
         services.AddSingleton<RevisionWriter>().AddSingleton<RevisedAlertWriter>().AddSingleton<WaitingResultStore>();
+        services.AddSingleton<EvidenceWriter>().AddSingleton<DisputeStore>().AddSingleton<DisputeAlertWriter>();
         services.AddSingleton<DecisionStore>();
         services.AddSingleton<FeatureReader>();
         services.AddSingleton<FraudEngine>().AddSingleton<RedisFallback>();

@@ -6,7 +6,7 @@ namespace Ecom.Cli.Verify;
 internal sealed record CountedPayment(LogEvent Event, string? Customer, string? Browser, string? Card, string? Device);
 
 /// <summary>
-/// The payments that only fraud counts: those of bots, and those that were assessed but never sent as events.
+/// The payments as fraud counts them: with those of bots and those never sent as events, and each attempt once.
 /// </summary>
 internal sealed class FraudPayments
 {
@@ -25,43 +25,47 @@ internal sealed class FraudPayments
         _devices = all.ToLookup(one => one.Device, one => one.Event);
     }
 
-    /// <summary>Reads bot payments from the log, and payments missing from the log from fraud's decisions.</summary>
+    /// <summary>Takes payments from the log, and those that it lacks or repeats from fraud's decisions.</summary>
     public static async Task<FraudPayments> ReadAsync(
         SystemClient client, ShopTruth truth, CancellationToken cancellation)
     {
-        List<CountedPayment> all = [.. truth.RobotPayments];
+        var all = truth.Payments.ToDictionary();
+        List<Payment> listed = [];
         for (var cursor = ""; cursor is not null;)
         {
             var page = await client.GetAsync<Page>(
                 "fraud", $"/v1/consistency/payments?cursor={Uri.EscapeDataString(cursor)}", cancellation);
-            all.AddRange(
-                from one in page.Items
-                where !truth.HasPayment(one.PaymentId)
-                let paid = new LogEvent(LogEventKind.Payment, one.AttemptedAt.ToUnixTimeMilliseconds(), one.BaseAmount)
-                select new CountedPayment(paid, one.CustomerId, one.AnonymousId, one.CardHash, one.DeviceId));
+            listed.AddRange(page.Items);
             cursor = page.Next;
         }
 
-        return new FraudPayments(truth, all);
+        foreach (var id in listed.SelectMany(one => one.OtherIds ?? []))
+        {
+            all.Remove(id);
+        }
+
+        foreach (var one in listed.Where(one => one.OtherIds is not null || !all.ContainsKey(one.PaymentId)))
+        {
+            var paid = new LogEvent(LogEventKind.Payment, one.AttemptedAt.ToUnixTimeMilliseconds(), one.BaseAmount);
+            all[one.PaymentId] = new(paid, one.CustomerId, one.AnonymousId, one.CardHash, one.DeviceId);
+        }
+
+        return new FraudPayments(truth, [.. all.Values]);
     }
 
-    /// <summary>Returns the events of a customer, including these payments.</summary>
     public IEnumerable<LogEvent> GetCustomerEvents(string id) =>
-    [
-        .. _truth.GetEvents(id, _truth.GetTrustedBrowsers(id)), .. _customers[id],
-        .. _truth.GetTrustedBrowsers(id).SelectMany(browser => _browsers[browser]),
-    ];
+        _customers[id].Concat(_truth.GetTrustedBrowsers(id).SelectMany(browser => _browsers[browser]));
 
-    /// <summary>Returns the events of a card, including these payments.</summary>
-    public IEnumerable<LogEvent> GetCardEvents(string id) => _truth.Cards[id].Concat(_cards[id]);
+    public IEnumerable<LogEvent> GetCardEvents(string id) => _cards[id];
 
-    /// <summary>Returns the events of a device, including these payments.</summary>
-    public IEnumerable<LogEvent> GetDeviceEvents(string id) => _truth.Devices[id].Concat(_devices[id]);
+    public IEnumerable<LogEvent> GetDeviceEvents(string id) => _devices[id];
 
     private sealed record Page(IReadOnlyList<Payment> Items, string? Next);
 
     private sealed record Payment(string PaymentId, DateTimeOffset AttemptedAt, long BaseAmount)
     {
+        public string[]? OtherIds { get; init; }
+
         public string? CustomerId { get; init; }
 
         public string? AnonymousId { get; init; }

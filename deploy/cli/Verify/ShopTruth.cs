@@ -25,8 +25,7 @@ internal sealed class ShopTruth
     private readonly HashSet<string> _cancelled = [];
     private readonly Dictionary<string, (int Version, OrderState State)> _changed = [];
     private readonly Dictionary<string, string> _merged = [];
-    private readonly HashSet<string> _payments = [];
-    private readonly List<CountedPayment> _robotPayments = [];
+    private readonly Dictionary<string, CountedPayment> _payments = [];
 
     public IReadOnlyCollection<string> Customers => _customers.Keys;
 
@@ -36,11 +35,9 @@ internal sealed class ShopTruth
 
     public IReadOnlyDictionary<string, List<LogEvent>> Devices => _devices;
 
-    public IReadOnlyList<CountedPayment> RobotPayments => _robotPayments;
+    public IReadOnlyDictionary<string, CountedPayment> Payments => _payments;
 
     public OrderTotals Orders { get; } = new();
-
-    public bool HasPayment(string paymentId) => _payments.Contains(paymentId);
 
     /// <summary>Returns the current id of a customer.</summary>
     public string Resolve(string customer) => _merged.TryGetValue(customer, out var next) ? Resolve(next) : customer;
@@ -60,10 +57,8 @@ internal sealed class ShopTruth
                 .Where(logEvent => FindOwner(id, logEvent) == customer)));
 
     /// <summary>The events in a customer's features, which leave out anonymous events of shared browsers.</summary>
-    public IEnumerable<LogEvent> GetEvents(string customer) => GetEvents(customer, GetBrowsers(customer));
-
-    public IEnumerable<LogEvent> GetEvents(string customer, IEnumerable<string> browsers) =>
-        _customers[customer].Concat(browsers.SelectMany(id => _browsers.GetValueOrDefault(id, [])));
+    public IEnumerable<LogEvent> GetEvents(string customer) =>
+        _customers[customer].Concat(GetBrowsers(customer).SelectMany(id => _browsers.GetValueOrDefault(id, [])));
 
     /// <summary>Returns false for a cancelled order and its refunds.</summary>
     public bool IsNotCancelled(LogEvent logEvent) => logEvent.Order is null || !_cancelled.Contains(logEvent.Order);
@@ -179,12 +174,12 @@ internal sealed class ShopTruth
 
     public void Add(PaymentAttempted payment)
     {
-        _payments.Add(payment.PaymentId);
         var logEvent = new LogEvent(LogEventKind.Payment, Ms(payment.AttemptedAt), payment.Amount.BaseAmount);
+        var account = payment.IsGuest ? null : payment.CustomerId;
+        _payments[payment.PaymentId] =
+            new(logEvent, account, payment.AnonymousId, payment.CardHash, payment.Source.DeviceId);
         if (payment.Source.IsBot)
         {
-            _robotPayments.Add(
-                new(logEvent, payment.CustomerId, payment.AnonymousId, payment.CardHash, payment.Source.DeviceId));
             return;
         }
 

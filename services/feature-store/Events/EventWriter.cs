@@ -55,6 +55,12 @@ internal sealed class EventWriter
             [dispute.DisputedAt],
             async (connection, token) =>
             {
+                // The end of a dispute is not another dispute. History has only its last state.
+                if (dispute is { Status: "won" or "lost" or "closed", Backfill: false })
+                {
+                    return [];
+                }
+
                 await DisputeStore.LockPaymentsAsync(connection, [dispute.PaymentId], token);
                 if (await DisputeStore.FindPaymentAsync(connection, dispute.PaymentId, token) is { } payment)
                 {

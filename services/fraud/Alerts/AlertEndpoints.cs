@@ -208,7 +208,12 @@ internal static class AlertEndpoints
         Guid alertId, ResolveRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation) =>
         body.Outcome is { } outcome && Outcome.All.Contains(outcome)
             ? ResolveAsync(
-                alertId, new(outcome, body.Note, body.ClearForDays), body.Version, alerts, http, cancellation)
+                alertId,
+                new(outcome, body.Note, body.ClearForDays) { OverrideDispute = body.OverrideDispute },
+                body.Version,
+                alerts,
+                http,
+                cancellation)
             : Invalid("outcome", $"Required: one of {string.Join(", ", Outcome.All)}.");
 
     private static Task<Changed> CloseAlert(
@@ -216,7 +221,10 @@ internal static class AlertEndpoints
         body.Fraud is { } fraud
             ? ResolveAsync(
                 alertId,
-                new(fraud ? Outcome.ConfirmedFraud : Outcome.FalsePositive, body.Note),
+                new(fraud ? Outcome.ConfirmedFraud : Outcome.FalsePositive, body.Note)
+                {
+                    OverrideDispute = body.OverrideDispute,
+                },
                 null,
                 alerts,
                 http,

@@ -36,6 +36,9 @@ internal sealed record ResolveRequest
     /// </summary>
     public int? ClearForDays { get; init; }
 
+    /// <summary>Set it to true to call payments genuine although a dispute or warning says that one is fraud.</summary>
+    public bool OverrideDispute { get; init; }
+
     /// <summary>A comment of at most 2,000 characters.</summary>
     public string? Note { get; init; }
 
@@ -50,6 +53,9 @@ internal sealed record CloseRequest
     /// <summary>Required. Whether the alert's payments were fraudulent.</summary>
     [Required]
     public bool? Fraud { get; init; }
+
+    /// <summary>Set it to true to call payments genuine although a dispute or warning says that one is fraud.</summary>
+    public bool OverrideDispute { get; init; }
 
     /// <summary>A comment of at most 2,000 characters.</summary>
     public string? Note { get; init; }

@@ -152,4 +152,5 @@ internal static class AlertChange
     public const string Reopened = "reopened";
     public const string Merged = "merged";
     public const string Revised = "revised";
+    public const string Disputed = "disputed";
 }

@@ -189,6 +189,12 @@ internal sealed class AlertStore(
             return new Change<Alert>(ChangeResult.Stale, row.ToAlert());
         }
 
+        if (verdict is { Outcome: Outcome.FalsePositive, OverrideDispute: false }
+            && await DisputeStore.FindObjectionAsync(connection, alertId, cancellation) is { } objection)
+        {
+            return new Change<Alert>(ChangeResult.Refused, row.ToAlert(), objection);
+        }
+
         var closed = await CloseAsync(connection, [alertId], verdict, by, clock.GetUtcNow(), cancellation);
         await connection.AuditAsync($"alert:{alertId}", ToAudit(row), ToAudit(closed[0]), cancellation);
         await EventLogStore.LockAsync(connection, cancellation);

@@ -11,6 +11,8 @@ internal sealed record Verdict(string Outcome, string? Note, int? ClearForDays =
     public static string DaysRequirement =>
         $"Must be 0 to {ClearanceOptions.MaxDays}, and needs the outcome false_positive.";
 
+    public bool OverrideDispute { get; init; }
+
     public bool HasValidDays => ClearForDays is null
         || (Outcome == Alerts.Outcome.FalsePositive && ClearForDays is >= 0 and <= ClearanceOptions.MaxDays);
 }

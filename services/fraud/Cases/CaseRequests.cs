@@ -31,6 +31,9 @@ internal sealed record CaseRequest
     /// </summary>
     public int? Payments { get; init; }
 
+    /// <summary>Set it to true to call payments genuine although a dispute or warning says that one is fraud.</summary>
+    public bool OverrideDispute { get; init; }
+
     /// <summary>The note, 1–2,000 characters. Required when adding a note, optional when closing.</summary>
     public string? Note { get; init; }
 
@@ -53,7 +56,7 @@ internal sealed record CaseRequest
     public (CaseCommand? Command, Dictionary<string, string[]> Problems) ToCommand(string action, DateTimeOffset now)
     {
         var problems = new Dictionary<string, string[]>();
-        var command = new CaseCommand { Action = action, Payments = Payments };
+        var command = new CaseCommand { Action = action, Payments = Payments, OverrideDispute = OverrideDispute };
         switch (action)
         {
             case CaseAction.Close:

@@ -161,6 +161,9 @@ internal sealed record CaseCommand
     /// <summary>The number of payments that the caller saw, or null to accept any.</summary>
     public int? Payments { get; init; }
 
+    /// <summary>Whether a false positive may contradict a dispute.</summary>
+    public bool OverrideDispute { get; init; }
+
     /// <summary>The note or reason.</summary>
     public string? Text { get; init; }
 

@@ -1,6 +1,7 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
 using Ecom.Messaging;
 using Ecom.Storage.Audit;
@@ -122,6 +123,12 @@ internal sealed class CaseStore(
             return new Change<Case>(ChangeResult.Stale, row.ToCase(_options, now));
         }
 
+        if (command is { Outcome: Outcome.FalsePositive, OverrideDispute: false }
+            && await DisputeStore.FindObjectionAsync(connection, caseId, cancellation) is { } objection)
+        {
+            return new Change<Case>(ChangeResult.Refused, row.ToCase(_options, now), objection);
+        }
+
         await SaveAsync(connection, row, step.Next, command, by, cancellation);
         await transaction.CommitAsync(cancellation);
         return new Change<Case>(ChangeResult.Done, step.Next.ToCase(_options, now));
@@ -221,7 +228,8 @@ internal sealed class CaseStore(
         CancellationToken cancellation)
     {
         var now = next.ChangedAt;
-        var reason = command.Action == CaseAction.Reopen ? command.Text : null;
+        var reason = command.Action == CaseAction.Reopen ? command.Text
+            : command is { Outcome: Outcome.FalsePositive, OverrideDispute: true } ? "Overrides a dispute." : null;
         await connection.AuditAsync($"case:{row.CaseId}", row.ToAudit(), next.ToAudit(), cancellation, reason);
         await WriteAsync(connection, next, cancellation);
         var changedAlerts = await UpdateAlertsAsync(connection, row, command, by, now, cancellation);

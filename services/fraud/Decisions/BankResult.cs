@@ -2,6 +2,7 @@ using System.Text.Json.Serialization;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Features;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Fraud.Decisions;
 
@@ -19,6 +20,12 @@ internal sealed record BankResult
     /// <summary>The result of the billing address check: match, partial, mismatch or unchecked.</summary>
     public string? AvsResult { get; init; }
 
+    /// <summary>The payment provider's own rating: normal, elevated or highest.</summary>
+    public string? ProviderRisk { get; init; }
+
+    /// <summary>Why the bank declined the payment, such as stolen_card.</summary>
+    public string? DeclineCode { get; init; }
+
     /// <summary>Whether the bank authorised the payment.</summary>
     public bool? Succeeded { get; init; }
 
@@ -35,6 +42,8 @@ internal sealed record BankResult
         ThreeDsResult = payment.Authentication,
         CvcResult = payment.CodeCheck,
         AvsResult = payment.AddressCheck,
+        ProviderRisk = payment.ProviderRisk,
+        DeclineCode = payment.DeclineCode,
         Succeeded = payment.Succeeded,
         OrderId = payment.OrderId,
     };
@@ -45,12 +54,15 @@ internal sealed record BankResult
         ThreeDsResult = texts.GetValueOrDefault("authentication"),
         CvcResult = texts.GetValueOrDefault("code_check"),
         AvsResult = texts.GetValueOrDefault("address_check"),
+        ProviderRisk = texts.GetValueOrDefault("provider_risk"),
+        DeclineCode = texts.GetValueOrDefault("decline_code"),
     };
 
     /// <summary>Returns the reported checks as text features.</summary>
     public Dictionary<string, string> GetTexts() => new (string Name, string? Value)[]
         {
             ("authentication", ThreeDsResult), ("code_check", CvcResult), ("address_check", AvsResult),
+            ("provider_risk", ProviderRisk), ("decline_code", DeclineCode),
         }
         .Where(check => check.Value is not null)
         .ToDictionary(check => check.Name, check => check.Value!);
@@ -76,6 +88,9 @@ internal sealed record BankResult
         Set("address_check_partial", AvsResult, "partial");
         Set("code_check_failed", CvcResult, "mismatch");
         Set("address_check_failed", AvsResult, "mismatch");
+        Set("provider_risk_elevated", ProviderRisk, "elevated");
+        Set("provider_risk_highest", ProviderRisk, "highest");
+        Set("declined_as_fraud", PaymentChecks.IsFraudDecline(DeclineCode) ? "fraudulent" : DeclineCode, "fraudulent");
         return facts with
         {
             Vector = new NamedVector(vector.Names, values),
@@ -98,6 +113,8 @@ internal sealed record BankResult
         ThreeDsResult = later.ThreeDsResult ?? ThreeDsResult,
         CvcResult = later.CvcResult ?? CvcResult,
         AvsResult = later.AvsResult ?? AvsResult,
+        ProviderRisk = later.ProviderRisk ?? ProviderRisk,
+        DeclineCode = later.DeclineCode ?? DeclineCode,
         Succeeded = later.Succeeded ?? Succeeded,
         OrderId = later.OrderId ?? OrderId,
     };
@@ -110,6 +127,8 @@ internal sealed record BankResult
             ThreeDsResult = IfNew(ThreeDsResult, known.ThreeDsResult),
             CvcResult = IfNew(CvcResult, known.CvcResult),
             AvsResult = IfNew(AvsResult, known.AvsResult),
+            ProviderRisk = IfNew(ProviderRisk, known.ProviderRisk),
+            DeclineCode = IfNew(DeclineCode, known.DeclineCode),
             Succeeded = known.Succeeded is null ? Succeeded : null,
             OrderId = known.OrderId is null ? OrderId : null,
         };

@@ -2,6 +2,8 @@ using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Features;
 using Ecom.Fraud.Features;
+using Ecom.Fraud.Payments;
+using Ecom.Import.Mappings;
 
 namespace Ecom.Fraud.Decisions;
 
@@ -12,10 +14,19 @@ internal enum Arrival
     Request,
 }
 
-/// <summary>A stored decision. There is one per payment, and only a result from the bank revises it.</summary>
+/// <summary>A stored decision. There is one per payment, and only a later report revises it.</summary>
 internal sealed record Decision
 {
     public required string PaymentId { get; init; }
+
+    /// <summary>The ids that other systems have for the payment.</summary>
+    public IReadOnlyList<string> OtherIds { get; init; } = [];
+
+    /// <summary>Who has reported the payment, in order of arrival.</summary>
+    public IReadOnlyList<string> Reporters { get; init; } = [PaymentMatch.Checkout];
+
+    /// <summary>Whether the shop or its provider has reported the payment as paid, so it cannot be blocked.</summary>
+    public bool IsTaken => Succeeded == true && Reporters is not [PaymentMatch.Checkout];
 
     public string? OrderId { get; init; }
 
@@ -168,23 +179,24 @@ internal sealed record Decision
     /// <param name="result">The reported result.</param>
     /// <param name="rejectsConflicts">Whether a field that contradicts an earlier result rejects the others.</param>
     /// <param name="now">The current time.</param>
+    /// <param name="fields">The other fields that the same report has added.</param>
     /// <returns>Null if nothing is new.</returns>
-    public Decision? Record(BankResult result, bool rejectsConflicts, DateTimeOffset now)
+    public Decision? Record(BankResult result, bool rejectsConflicts, DateTimeOffset now, params string[] fields)
     {
         var known = BankResult;
         var conflicts = result.FindConflicts(known);
         var added = rejectsConflicts && conflicts.Length > 0 ? BankResult.None : result.Except(known);
         conflicts = [.. conflicts.Except(Revisions.SelectMany(revision => revision.Conflicts))];
-        return added == BankResult.None && conflicts.Length == 0 ? null : this with
+        return added == BankResult.None && conflicts is [] && fields is [] ? null : this with
         {
             OrderId = OrderId ?? added.OrderId,
             Succeeded = Succeeded ?? added.Succeeded,
             LateResult = LateResult.With(added),
-            OutcomeCounted = OutcomeCounted && !added.EndsStepUp,
+            OutcomeCounted = OutcomeCounted && added is { EndsStepUp: false, DeclineCode: null },
             Revisions =
             [
                 .. Revisions.DefaultIfEmpty(DecisionRevision.From(this, known, DecidedAt)),
-                DecisionRevision.From(this, added, now) with { Conflicts = conflicts },
+                DecisionRevision.From(this, added, now) with { Conflicts = conflicts, AddedFields = fields },
             ],
         };
     }
@@ -201,7 +213,11 @@ internal sealed record Decision
             Reasons = result.Reasons,
         };
         var last = Revisions[^1];
-        last = DecisionRevision.From(revised, last.Result, last.At) with { Conflicts = last.Conflicts };
+        last = DecisionRevision.From(revised, last.Result, last.At) with
+        {
+            Conflicts = last.Conflicts,
+            AddedFields = last.AddedFields,
+        };
         return revised with { Revisions = [.. Revisions.SkipLast(1), last] };
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Features;
+using Ecom.Fraud.Payments;
 using Ecom.Storage.Postgres;
 using Npgsql;
 using NpgsqlTypes;
@@ -15,6 +16,11 @@ internal static class DecisionInsertQuery
     private static readonly (string Column, Func<Row, NpgsqlParameter> Value)[] _columns =
     [
         ("payment_id", row => Text(row.Payment.PaymentId)),
+        ("other_ids", row => Param(row.Decision.OtherIds is [_, ..] ids ? ids.ToArray() : null)),
+        ("reporters", row => Param(row.Decision is { Reporters: [PaymentMatch.Checkout], OtherIds: [] }
+            ? null
+            : row.Decision.Reporters.ToArray())),
+        ("is_guest", row => Param(row.Payment.IsGuest)),
         ("order_id", row => Text(row.Payment.OrderId)),
         ("customer_id", row => Text(row.Payment.CustomerId)),
         ("anonymous_id", row => Text(row.Payment.AnonymousId)),

@@ -8,6 +8,12 @@ internal abstract record DecisionDetails
 {
     public required string PaymentId { get; init; }
 
+    /// <summary>The ids that other systems have for the payment. Each of them finds it.</summary>
+    public IReadOnlyList<string> OtherIds { get; init; } = [];
+
+    /// <summary>Who has reported the payment, in order of arrival: checkout, shop or provider.</summary>
+    public IReadOnlyList<string> ReportedBy { get; init; } = [];
+
     /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
@@ -103,6 +109,8 @@ internal sealed record DecisionResponse : DecisionDetails
     private static DecisionResponse From(Decision decision, PaymentFacts facts) => new()
     {
         PaymentId = decision.PaymentId,
+        OtherIds = decision.OtherIds,
+        ReportedBy = decision.Reporters,
         Decision = decision.Action,
         Score = decision.Score,
         Risk = decision.Risk,

@@ -14,6 +14,9 @@ internal sealed record DecisionRevision
     /// <summary>The fields that contradicted an earlier result and were not applied.</summary>
     public IReadOnlyList<string> Conflicts { get; init; } = [];
 
+    /// <summary>The fields that another system's report added, such as card or device.</summary>
+    public IReadOnlyList<string> AddedFields { get; init; } = [];
+
     /// <summary>The decision from this time on.</summary>
     public required FraudDecision Decision { get; init; }
 

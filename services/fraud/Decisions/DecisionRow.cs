@@ -2,6 +2,7 @@ using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Features;
+using Ecom.Fraud.Payments;
 
 namespace Ecom.Fraud.Decisions;
 
@@ -17,7 +18,7 @@ internal sealed record DecisionRow
         challenger_version, challenger_score, challenger_decision,
         trace_id, degraded, without_history, succeeded,
         risk::text as risk, step_up, can_step_up, cleared_reasons, late_result::text as late_result,
-        revisions::text as revisions,
+        revisions::text as revisions, other_ids, reporters,
         coalesce((
             select not attempt from uncounted where uncounted.payment_id = decisions.payment_id), true)
             as attempt_counted,
@@ -34,6 +35,10 @@ internal sealed record DecisionRow
     public const string NeverPaid = "coalesce(not succeeded, decision = 'Block' or step_up)";
 
     public required string PaymentId { get; init; }
+
+    public string[]? OtherIds { get; init; }
+
+    public string[]? Reporters { get; init; }
 
     public required string? OrderId { get; init; }
 
@@ -123,6 +128,8 @@ internal sealed record DecisionRow
     public Decision ToDecision(NamedVector vector) => new()
     {
         PaymentId = PaymentId,
+        OtherIds = OtherIds ?? [],
+        Reporters = Reporters ?? [PaymentMatch.Checkout],
         OrderId = OrderId,
         CustomerId = CustomerId,
         Amount = new Money

@@ -24,28 +24,39 @@ internal sealed class DecisionStore(
 {
     private const string Merged = "select merged_id, customer_id from merged_customers where merged_id = any($1)";
     private const string Decided = $"select {DecisionRow.Columns} from decisions where payment_id = any($1)";
+    private const string ShopState = """
+        select (select payment_id from uncounted where deferred order by payment_id limit 1),
+            (select true from decisions where reporters is not null order by reporters limit 1)
+        """;
 
     /// <summary>Returns a stored decision, or null if the payment never arrived or its customer was erased.</summary>
     public async Task<Decision?> FindAsync(string paymentId, CancellationToken cancellation)
     {
         // Older releases stored ids without trimming them.
-        const string Sql = $"""
+        var sql = $"""
             select {DecisionRow.Columns} from decisions
-            where payment_id in (@paymentId, @clean)
+            where payment_id in (@paymentId, {PaymentIdStore.Resolve("@clean")})
             order by payment_id <> @paymentId
             limit 1
             """;
 
         var clean = CleanText.Clean(paymentId);
-        var row = await database.QuerySingleOrDefaultAsync<DecisionRow>(Sql, new { paymentId, clean }, cancellation);
+        var row = await database.QuerySingleOrDefaultAsync<DecisionRow>(sql, new { paymentId, clean }, cancellation);
         return row?.ToDecision(await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation));
     }
 
-    /// <summary>Returns a payment as it first arrived, or null if it has no decision.</summary>
+    /// <summary>Returns a payment by any of its ids, or null if it has no decision.</summary>
     public async Task<PaymentAttempted?> FindPaymentAsync(string paymentId, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await PaymentReader.ReadManyAsync(connection, [paymentId], cancellation) is [var found] ? found : null;
+        return await PaymentReader.FindAsync(connection, paymentId, cancellation);
+    }
+
+    /// <summary>Stores the ids that the checkout has learned for a payment.</summary>
+    public async Task AddIdsAsync(string paymentId, string[] ids, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await PaymentIdStore.AddAsync(connection, paymentId, ids, reporter: null, cancellation);
     }
 
     /// <summary>Loads what is known about a payment and releases its locks immediately.</summary>
@@ -94,7 +105,7 @@ internal sealed class DecisionStore(
         batch.Add(
             Merged, new NpgsqlParameter<string?[]> { TypedValue = [.. round.Select(one => one.Payment.CustomerId)] });
         batch.Add(Decided, new NpgsqlParameter<string[]> { TypedValue = [.. byId.Keys] });
-        batch.Add("select payment_id from uncounted where deferred order by payment_id limit 1");
+        batch.Add(ShopState);
         ClearanceQuery.Add(batch, round, clock.GetUtcNow());
         var holds = new LegalHoldQuery(personal, round);
         holds.AddTo(batch, clock.GetUtcNow());
@@ -126,7 +137,8 @@ internal sealed class DecisionStore(
         }
 
         await reader.NextResultAsync(cancellation);
-        var hasDeferred = await reader.ReadAsync(cancellation);
+        await reader.ReadAsync(cancellation);
+        var (hasDeferred, hasReporters) = (reader[0] is string, reader[1] is true);
         await reader.NextResultAsync(cancellation);
         await ClearanceQuery.ReadAsync(reader, round, cancellation);
         await reader.NextResultAsync(cancellation);
@@ -139,6 +151,7 @@ internal sealed class DecisionStore(
         foreach (var pending in round)
         {
             pending.IsHistoryBehind = hasDeferred && !pending.Payment.Backfill;
+            pending.HasOtherReporters = hasReporters;
             pending.Counters = counts;
             pending.Ring = plans.GetValueOrDefault(pending.Payment.PaymentId);
         }

@@ -5,7 +5,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Decisions;
 
-/// <summary>Stores a revised decision. Its vector and texts stay as they were, because training reads them.</summary>
+/// <summary>Stores a revised decision. The bank's results stay out of the vector that training reads.</summary>
 internal static class DecisionUpdateQuery
 {
     private static readonly JsonSerializerOptions _json =

@@ -18,7 +18,7 @@ internal sealed class PendingPayment
         Payment = payment with { AttemptedAt = StoredTime.Truncate(payment.AttemptedAt) };
         Arrival = arrival;
         Event = PaymentVector.ToEvent(Payment);
-        LockKeys = [.. LockStore.GetKeys(payment.PaymentId, PaymentVector.GetLockKeys(Event))];
+        LockKeys = [.. LockStore.GetKeys(payment, PaymentVector.GetLockKeys(Event))];
         Trace = Activity.Current is { Recorded: true } current ? current : null;
     }
 
@@ -33,11 +33,25 @@ internal sealed class PendingPayment
     /// <summary>The bank's result if it was reported without the payment, which must then have a decision.</summary>
     public BankResult? SeparateResult { get; init; }
 
+    /// <summary>The report that brings the separate result, if it can also bring other evidence.</summary>
+    public PaymentAttempted? Report { get; init; }
+
+    /// <summary>Whether any of the shop's payments has another id, or was not reported by the checkout.</summary>
+    public bool HasOtherReporters { get; set; }
+
+    /// <summary>Whether this arrival may be another system's report of a stored payment.</summary>
+    public bool MayJoin => SeparateResult is null && !IsErased
+        && (Payment is not { ReportedBy: null, OtherIds: null }
+            || (Decision is null ? HasOtherReporters : Decision.Reporters is not [PaymentMatch.Checkout]));
+
+    /// <summary>The stored payment that this arrival has turned out to report, or null.</summary>
+    public string? SameAs { get; set; }
+
     /// <summary>What this arrival reports from the bank.</summary>
     public BankResult BankResult => SeparateResult ?? BankResult.From(Payment);
 
     /// <summary>Whether the caller gets an error if its result contradicts an earlier one.</summary>
-    public bool RejectsConflicts => SeparateResult is not null && Arrival == Arrival.Request;
+    public bool RejectsConflicts => SeparateResult is not null && Report is null && Arrival == Arrival.Request;
 
     /// <summary>Whether the caller can still ask the customer for 3-D Secure.</summary>
     public bool CanStepUp
@@ -88,7 +102,7 @@ internal sealed class PendingPayment
     {
         Payment = MessageCustomers.Resolve(Payment, merged);
         Event = PaymentVector.ToEvent(Payment);
-        LockKeys = [.. LockStore.GetKeys(Payment.PaymentId, PaymentVector.GetLockKeys(Event))];
+        LockKeys = [.. LockStore.GetKeys(Payment, PaymentVector.GetLockKeys(Event))];
     }
 
     /// <summary>Returns the payment for counters, as it first arrived and with its known outcome.</summary>

@@ -19,4 +19,8 @@ internal sealed record RiskResult(FraudDecision Decision, double Score, IReadOnl
 
     /// <summary>Whether the payment is stepped up, held or blocked.</summary>
     public bool IsStopped => StepUp || Decision != FraudDecision.Allow;
+
+    /// <summary>Returns the result for a payment that has been taken. Only its order can still be held.</summary>
+    public RiskResult WithoutBlock() =>
+        Decision == FraudDecision.Block ? this with { Decision = FraudDecision.Review } : this;
 }

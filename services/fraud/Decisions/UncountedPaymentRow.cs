@@ -51,11 +51,17 @@ internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bo
     /// <summary>Adds commands to a batch that record the payments as counted.</summary>
     public static void Record(NpgsqlBatch batch, IReadOnlyList<UncountedPaymentRow> payments)
     {
-        RecentChangeStore.Record(batch, GetAttempts(payments));
-        RecentChangeStore.Record(batch, GetOutcomes(payments), areOutcomes: true);
+        RecordChanges(batch, payments);
         batch.Add(
             "delete from uncounted where payment_id = any($1)",
             new NpgsqlParameter<string[]> { TypedValue = [.. payments.Select(payment => payment.PaymentId)] });
+    }
+
+    /// <summary>Adds commands to a batch that let the payments be counted again if Redis loses them.</summary>
+    public static void RecordChanges(NpgsqlBatch batch, IReadOnlyList<UncountedPaymentRow> payments)
+    {
+        RecentChangeStore.Record(batch, GetAttempts(payments));
+        RecentChangeStore.Record(batch, GetOutcomes(payments), areOutcomes: true);
     }
 
     /// <summary>Adds a command to a batch that leaves the payments to the count job.</summary>

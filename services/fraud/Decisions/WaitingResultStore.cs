@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Fraud.Payments;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -17,15 +18,15 @@ internal sealed class WaitingResultStore(NpgsqlDataSource database, TimeProvider
     /// <summary>Passes on the results whose payment has arrived or that waited too long, and deletes them.</summary>
     public async Task DrainAsync(Func<string, BankResult, Task> apply, CancellationToken cancellation)
     {
-        const string Ready = """
+        var ready = $"""
             select position, payment_id, result::text from waiting_bank_results w
-            where received_at < @expired or (select true from decisions d where d.payment_id = w.payment_id)
+            where received_at < @expired or {PaymentIdStore.Resolve("w.payment_id")} is not null
             order by position
             limit 1000
             """;
 
         foreach (var (position, paymentId, json) in await database.QueryAsync<(long, string, string)>(
-            Ready, new { expired = clock.GetUtcNow() - _maxWait }, cancellation))
+            ready, new { expired = clock.GetUtcNow() - _maxWait }, cancellation))
         {
             await apply(paymentId, DecisionRow.Parse<BankResult>(json)!);
             await database.ExecuteAsync(

@@ -66,6 +66,7 @@ internal static class PaymentVector
         var attempt = ShopEvents.From(payment with
         {
             EventId = PaymentIds.Attempt(payment.PaymentId),
+            CustomerId = payment.IsGuest ? null : payment.CustomerId,
             Source = payment.Source with { IsBot = false },
         })[0];
 

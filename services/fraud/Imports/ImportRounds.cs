@@ -19,6 +19,7 @@ internal sealed class ImportRounds
 
     private readonly List<IReadOnlyList<ImportStep>> _rounds = [];
     private readonly HashSet<string> _payments = [];
+    private readonly HashSet<long> _locks = [];
     private readonly HashSet<EntityKey> _paymentEntities = [];
     private readonly HashSet<EntityKey> _deferredEntities = [];
     private List<ImportStep> _round = [];
@@ -57,13 +58,14 @@ internal sealed class ImportRounds
             EntityKey[] own = pending.Event.Anonymous is { } browser
                 ? [.. PaymentVector.GetLockKeys(pending.Event), new EntityKey(EntityKind.Visitor, browser)]
                 : [.. PaymentVector.GetLockKeys(pending.Event)];
-            if (_payments.Count == MaxPayments || _payments.Contains(pending.Payment.PaymentId)
+            if (_payments.Count == MaxPayments || _locks.Overlaps(pending.LockKeys)
                 || _paymentEntities.Overlaps(own) || _deferredEntities.Overlaps(own))
             {
                 EndRound();
             }
 
             _payments.Add(pending.Payment.PaymentId);
+            _locks.UnionWith(pending.LockKeys);
             _paymentEntities.UnionWith(own);
         }
 
@@ -84,6 +86,7 @@ internal sealed class ImportRounds
         _rounds.Add(_round);
         (_round, _next) = (_next, []);
         _payments.Clear();
+        _locks.Clear();
         _paymentEntities.Clear();
         _deferredEntities.Clear();
     }

@@ -1,5 +1,7 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -24,6 +26,12 @@ internal static class LabelEndpoints
             .WithName(nameof(GetLabels))
             .WithSummary("Lists labels in the order in which they arrived.")
             .RequireScope(Scopes.Fraud);
+        app.MapGet("/v1/disputes", GetDisputes)
+            .WithName(nameof(GetDisputes))
+            .WithSummary("Returns the disputes and fraud warnings of a payment or a case, each in its newest state.")
+            .WithParameter("paymentId", "Any id of the payment.")
+            .WithParameter("caseId", "The id of the case.")
+            .RequireScope(Scopes.Fraud);
     }
 
     private static async Task<Results<Accepted<AcceptedLabel>, ValidationProblem>> PostLabel(
@@ -46,6 +54,14 @@ internal static class LabelEndpoints
         return TypedResults.Accepted((string?)null, new AcceptedLabel { LabelId = label.LabelId });
     }
 
+    private static async Task<Results<Ok<DisputeList>, ValidationProblem>> GetDisputes(
+        DisputeStore disputes, string? paymentId, Guid? caseId, CancellationToken cancellation) =>
+        paymentId is null == caseId is null
+            ? ApiErrors.Field("paymentId", "Required: either paymentId or caseId.")
+            : TypedResults.Ok(new DisputeList(caseId is { } id
+                ? await disputes.ListAsync(id, cancellation)
+                : await disputes.ListAsync(CleanText.ForLookup(paymentId!), cancellation)));
+
     private static async Task<Results<Ok<Page<Label>>, ValidationProblem>> GetLabels(
         LabelStore labels, [AsParameters] PositionPaging paging, CancellationToken cancellation, int limit = 100)
     {
@@ -65,3 +81,7 @@ internal sealed record AcceptedLabel
 {
     public required Guid LabelId { get; init; }
 }
+
+/// <summary>The disputes of a payment or a case.</summary>
+/// <param name="Items">The disputes, oldest first.</param>
+internal sealed record DisputeList(IReadOnlyList<Dispute> Items);

@@ -39,6 +39,15 @@ internal sealed class LabelFeatureWriter(NpgsqlDataSource database, OnlineFeatur
         limit @limit
         """;
 
+    // A label can name its payment by another system's id, or by its order.
+    private static readonly string _attach = $"""
+        with found as materialized (
+            select position, payment_id, {LabelStore.FindPayment("l.payment_id", "l.dispute_order_id")} as id
+            from labels l where counted is null and position > @after)
+        update labels set payment_id = (select id from found where found.position = labels.position)
+        where position = any(array(select position from found where id <> payment_id))
+        """;
+
     /// <summary>Counts the uncounted labels whose payments have arrived, oldest first.</summary>
     /// <param name="after">Only labels after this position are considered. Use 0 for all.</param>
     /// <param name="limit">The maximum number of labels.</param>
@@ -56,6 +65,7 @@ internal sealed class LabelFeatureWriter(NpgsqlDataSource database, OnlineFeatur
 
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await LockStore.ShareErasureAsync(connection, cancellation);
+        await connection.ExecuteAsync(_attach, new { after }, cancellation);
         var rows = await connection.QueryAsync<LabelRow>(Uncounted, new { after, limit }, cancellation);
         if (rows.Count == 0)
         {

@@ -1,3 +1,4 @@
+using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Decisions;
@@ -15,6 +16,14 @@ internal sealed record NewLabel(
 {
     /// <summary>Whether the label is part of a history import.</summary>
     public bool Backfill { get; init; }
+
+    public Dispute? Dispute { get; init; }
+
+    /// <summary>The order that finds the payment if its id does not.</summary>
+    public string? OrderId { get; init; }
+
+    /// <summary>Whether the team must be alerted.</summary>
+    public bool AlertDue { get; init; }
 }
 
 /// <summary>A label that says whether a payment turned out to be fraudulent.</summary>
@@ -31,6 +40,12 @@ internal sealed record Label
     public required string Source { get; init; }
 
     public required string? Reason { get; init; }
+
+    /// <summary>For a dispute: fraud or other. Null in labels from earlier releases.</summary>
+    public string? Category { get; init; }
+
+    /// <summary>For a dispute: warning, inquiry, open, won, lost, closed or refunded.</summary>
+    public string? Status { get; init; }
 
     /// <summary>The time from which the label is considered known.</summary>
     public required DateTimeOffset KnownAt { get; init; }
@@ -51,28 +66,12 @@ internal sealed class LabelStore(NpgsqlDataSource database, ErasedIds erased, Ti
 
     private static readonly TimeSpan _settling = TimeSpan.FromHours(1);
 
-    // The processors' reason codes for disputes about goods or billing, in which the cardholder did make the payment.
-    private static readonly HashSet<string> _nonFraudReasons = new(StringComparer.OrdinalIgnoreCase)
-    {
-        "product_not_received", "product_unacceptable", "duplicate", "subscription_canceled", "credit_not_processed",
-        "incorrect_account_details", "insufficient_funds", "customer_initiated",
-    };
-
-    /// <summary>
-    /// Returns whether a dispute indicates fraud. Every dispute does unless it is about goods or billing.
-    /// </summary>
-    public static bool IsFraud(PaymentDisputed dispute) =>
-        dispute.Reason is null || !_nonFraudReasons.Contains(dispute.Reason);
-
-    public async Task RecordAsync(PaymentDisputed dispute, CancellationToken cancellation)
-    {
-        var label = new NewLabel(
-            dispute.EventId, dispute.PaymentId, IsFraud(dispute), "dispute", dispute.Reason, dispute.DisputedAt);
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await InsertAsync(connection, label with { Backfill = dispute.Backfill }, clock.GetUtcNow(), cancellation);
-        await transaction.CommitAsync(cancellation);
-    }
+    /// <summary>Returns the SQL for the payment with an id, or else the one that paid for an order.</summary>
+    public static string FindPayment(string id, string order) => $"""
+        coalesce({PaymentIdStore.Resolve(id)}, (
+            select payment_id from decisions where order_id = {order} and not {DecisionRow.NeverPaid}
+            order by succeeded is true desc, amount desc, attempted_at desc limit 1))
+        """;
 
     /// <summary>Stores a label that a client provided, deduplicated by its id.</summary>
     public async Task RecordAsync(NewLabel label, CancellationToken cancellation)
@@ -98,13 +97,18 @@ internal sealed class LabelStore(NpgsqlDataSource database, ErasedIds erased, Ti
             "select attempted_at from decisions where payment_id = @paymentId", new { paymentId }, cancellation);
     }
 
-    private async Task<int> InsertAsync(
+    /// <summary>Stores a label in the open transaction. Returns 0 for a repeat or an erased payment.</summary>
+    public async Task<int> InsertAsync(
         NpgsqlConnection connection, NewLabel label, DateTimeOffset now, CancellationToken cancellation)
     {
         const string Sql = $"""
             {WriterLock};
-            insert into labels (label_id, payment_id, fraud, source, reason, known_at, received_at, backfill)
-            values (@LabelId, @PaymentId, @Fraud, @Source, @Reason, @KnownAt, @ReceivedAt, @Backfill)
+            insert into labels (
+                label_id, payment_id, fraud, source, reason, known_at, received_at, backfill,
+                dispute_id, category, status, dispute_order_id, alert_due)
+            values (
+                @LabelId, @PaymentId, @Fraud, @Source, @Reason, @KnownAt, @ReceivedAt, @Backfill,
+                @DisputeId, @Category, @Status, @OrderId, @AlertDue)
             on conflict (label_id) do nothing
             """;
 
@@ -125,6 +129,11 @@ internal sealed class LabelStore(NpgsqlDataSource database, ErasedIds erased, Ti
                 label.Source,
                 label.Reason,
                 label.Backfill,
+                label.Dispute?.DisputeId,
+                label.Dispute?.Category,
+                label.Dispute?.Status,
+                label.OrderId,
+                label.AlertDue,
                 KnownAt = label.KnownAt.UtcDateTime,
                 ReceivedAt = now.UtcDateTime,
             },
@@ -211,7 +220,7 @@ internal sealed class LabelStore(NpgsqlDataSource database, ErasedIds erased, Ti
     public async Task<IReadOnlyList<Label>> ListAsync(long after, int limit, CancellationToken cancellation)
     {
         const string Sql = """
-            select position, payment_id, fraud, source, reason, known_at
+            select position, payment_id, fraud, source, reason, category, status, known_at
             from labels
             where position > @after
             order by position

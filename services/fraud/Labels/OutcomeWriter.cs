@@ -43,7 +43,9 @@ internal sealed class OutcomeWriter(NpgsqlDataSource database, Outbox outbox) : 
         from decisions d
         cross join lateral (
             select (array_agg(fraud order by {LabelStore.Newest}))[1] as fraud,
-                bool_or(source = 'dispute') as has_dispute, max(known_at) as known_at
+                bool_or(source = 'dispute' and not superseded and coalesce(status, 'open') in ('open', 'lost'))
+                    as has_dispute,
+                max(known_at) as known_at
             from labels where payment_id = d.payment_id and source <> 'maturity') as known
         where payment_id = any(@ids)
         """;

@@ -5,11 +5,12 @@ using MassTransit;
 
 namespace Ecom.Fraud.Labels;
 
-/// <summary>Stores a dispute as a label. Idempotent by dispute id. The payment may arrive later.</summary>
-internal sealed class PaymentDisputedConsumer(LabelStore labels, ImportQueueStore imports) : IConsumer<PaymentDisputed>
+/// <summary>Stores a dispute as a label. Idempotent by event id. The payment may arrive later.</summary>
+internal sealed class PaymentDisputedConsumer(DisputeStore disputes, ImportQueueStore imports)
+    : IConsumer<PaymentDisputed>
 {
     public Task Consume(ConsumeContext<PaymentDisputed> context) => context.Message.Backfill
         ? imports.AddAsync(
             InboxEntry.From(context, context.Message.EventId), context.Message, context.CancellationToken)
-        : labels.RecordAsync(context.Message, context.CancellationToken);
+        : disputes.RecordAsync(context.Message, context.CancellationToken);
 }

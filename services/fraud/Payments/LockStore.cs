@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Data;
 using System.Security.Cryptography;
 using System.Text;
+using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -24,8 +25,12 @@ internal static class LockStore
     /// <summary>
     /// Returns the lock keys of a payment and of the entities that no other payment may change while it is assessed.
     /// </summary>
-    public static IEnumerable<long> GetKeys(string paymentId, IEnumerable<EntityKey> entities) =>
-        entities.Select(entity => GetKey($"{entity.Kind}:{entity.Id}")).Append(GetKey($"payment:{paymentId}"));
+    /// <remarks>Two reports of one attempt always share a key: an id, the order, the card or the mailbox.</remarks>
+    public static IEnumerable<long> GetKeys(PaymentAttempted payment, IEnumerable<EntityKey> entities) =>
+        entities.Select(entity => $"{entity.Kind}:{entity.Id}")
+            .Concat((payment.OtherIds ?? []).Append(payment.PaymentId).Select(id => $"payment:{id}"))
+            .Concat(payment.OrderId is { } order ? [$"order:{order.TrimStart('#')}"] : [])
+            .Select(GetKey).Distinct();
 
     /// <summary>
     /// Adds commands to a batch that begin a transaction and wait until no other writer holds any of the keys and no
@@ -67,6 +72,11 @@ internal static class LockStore
     public static Task ShareErasureAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
         connection.ExecuteAsync(
             "select pg_advisory_xact_lock_shared(@erasure)", new { erasure = _erasure }, cancellation);
+
+    /// <summary>Keeps a payment from being revised until the current transaction ends.</summary>
+    public static Task HoldPaymentAsync(NpgsqlConnection connection, string id, CancellationToken cancellation) =>
+        connection.ExecuteAsync(
+            "select pg_advisory_xact_lock(@key)", new { key = GetKey($"payment:{id}") }, cancellation);
 
     /// <summary>Waits for all writers and blocks them until the current transaction ends.</summary>
     public static Task HoldErasureAsync(NpgsqlConnection connection, CancellationToken cancellation) =>

@@ -18,6 +18,10 @@ internal static class PaymentIds
     /// <summary>Returns the message id of the bank's late checks of a payment.</summary>
     public static Guid Checks(string paymentId) => Create("checks", paymentId);
 
+    /// <summary>Returns the deduplication id of the fields that a later report added to a payment.</summary>
+    public static Guid Evidence(string paymentId, string[] fields) =>
+        Create($"evidence {string.Join(' ', fields)}", paymentId);
+
     /// <summary>Returns the deduplication id of a payment's label, regardless of its source.</summary>
     public static Guid Label(string paymentId, bool fraud) => Create(fraud ? "fraud" : "genuine", paymentId);
 

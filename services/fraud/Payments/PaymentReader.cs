@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Payments;
+using Ecom.Import.Mappings;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -17,7 +18,8 @@ internal sealed class PaymentReader(NpgsqlDataSource database)
             or coalesce(revisions -> 0 ->> 'decision', decision) <> 'Allow') as stopped,
         case when late_result ->> 'orderId' is null then order_id end as first_order_id,
         late_result ->> 'threeDsResult' as late_authentication, late_result ->> 'cvcResult' as late_code_check,
-        late_result ->> 'avsResult' as late_address_check
+        late_result ->> 'avsResult' as late_address_check, late_result ->> 'providerRisk' as late_provider_risk,
+        late_result ->> 'declineCode' as late_decline_code, is_guest, reporters[1] as reported_by
         """;
 
     public async Task<long> CountAsync(CancellationToken cancellation)
@@ -51,6 +53,15 @@ internal sealed class PaymentReader(NpgsqlDataSource database)
         const string Sql = $"select {Columns} from decisions where payment_id = @paymentId";
 
         return (await connection.QuerySingleAsync<PaymentRow>(Sql, new { paymentId }, cancellation)).ToPayment();
+    }
+
+    /// <summary>Reads a payment by any of its ids, or returns null if it has no decision.</summary>
+    public static async Task<PaymentAttempted?> FindAsync(
+        NpgsqlConnection connection, string id, CancellationToken cancellation)
+    {
+        var sql = $"select {Columns} from decisions where payment_id = {PaymentIdStore.Resolve("@id")}";
+
+        return (await connection.QuerySingleOrDefaultAsync<PaymentRow>(sql, new { id }, cancellation))?.ToPayment();
     }
 
     /// <summary>Reads those of the given payments that have a decision.</summary>
@@ -169,6 +180,15 @@ internal sealed record PaymentRow
 
     public string? LateAddressCheck { get; init; }
 
+    public string? LateProviderRisk { get; init; }
+
+    public string? LateDeclineCode { get; init; }
+
+    public bool IsGuest { get; init; }
+
+    /// <summary>The first reporter.</summary>
+    public string? ReportedBy { get; init; }
+
     public PaymentAttempted ToPayment()
     {
         var texts = JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!;
@@ -178,6 +198,8 @@ internal sealed record PaymentRow
             PaymentId = PaymentId,
             OrderId = FirstOrderId,
             CustomerId = CustomerId,
+            IsGuest = IsGuest,
+            ReportedBy = ReportedBy == PaymentMatch.Checkout ? null : ReportedBy,
             AnonymousId = AnonymousId,
             CardHash = CardHash,
             CardCountry = texts.GetValueOrDefault("card_country"),
@@ -197,6 +219,11 @@ internal sealed record PaymentRow
             AddressCheck = LateAddressCheck ?? texts.GetValueOrDefault("address_check"),
             CodeCheck = LateCodeCheck ?? texts.GetValueOrDefault("code_check"),
             Authentication = LateAuthentication ?? texts.GetValueOrDefault("authentication"),
+            ProviderRisk = LateProviderRisk ?? texts.GetValueOrDefault("provider_risk"),
+            DeclineCode = LateDeclineCode ?? texts.GetValueOrDefault("decline_code"),
+            Method = texts.GetValueOrDefault("payment_method"),
+            Wallet = texts.GetValueOrDefault("wallet"),
+            CardScheme = texts.GetValueOrDefault("card_scheme"),
             Amount = ToMoney(BaseAmount),
             GiftCards = GiftCards is { } giftCards ? ToMoney(giftCards) : null,
             Succeeded = Succeeded,

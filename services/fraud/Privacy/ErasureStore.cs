@@ -5,6 +5,7 @@ using Ecom.Fraud.Features;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
+using Ecom.Shops.Cleaning;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -84,6 +85,11 @@ internal sealed class ErasureStore(
         NpgsqlConnection connection, CustomerErased message, CancellationToken cancellation)
     {
         const string InPeriod = $"{OnlineErasureStore.GuestPayments} and attempted_at <@ tstzrange(@From, @Until)";
+        const string Names = $"""
+            select distinct id
+            from decisions, unnest(other_ids || array[payment_id, '{DisputeTerms.OrderPrefix}' || order_id]) as id
+            where payment_id = any(@payments) and id is not null
+            """;
 
         // An empty period keeps out a stranger's browser that has the same id as the customer.
         var none = DateTimeOffset.UnixEpoch;
@@ -95,7 +101,8 @@ internal sealed class ErasureStore(
             payments = [.. payments, .. await connection.QueryAsync<string>(InPeriod, period, cancellation)];
         }
 
-        string[] ids = [message.CustomerId, .. message.AnonymousIds, .. payments.Select(PaymentIds.Erased)];
+        var names = await connection.QueryAsync<string>(Names, new { payments }, cancellation);
+        string[] ids = [message.CustomerId, .. message.AnonymousIds, .. names.Select(PaymentIds.Erased)];
         await erased.RecordAsync(connection, ids, cancellation);
         return payments;
     }

@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Recovery;
 
-/// <summary>Lists the payments that arrived by request, which ingestion's log may lack.</summary>
+/// <summary>Lists the payments that ingestion's log may lack, or may have under several ids.</summary>
 internal sealed class AssessedPaymentReader(NpgsqlDataSource database)
 {
     /// <summary>Scans a limited number of decisions, so that a page is quick even if few of them match.</summary>
@@ -13,10 +13,11 @@ internal sealed class AssessedPaymentReader(NpgsqlDataSource database)
             select payment_id from decisions where payment_id > @after order by payment_id offset @limit - 1 limit 1
             """;
         const string Page = """
-            select payment_id, attempted_at, base_amount, customer_id, anonymous_id, card_hash, device_id
+            select payment_id, attempted_at, base_amount, case when not is_guest then customer_id end as customer_id,
+                anonymous_id, card_hash, device_id, other_ids
             from decisions
             where payment_id > @after and payment_id <= coalesce(@last::text, (select max(payment_id) from decisions))
-                and arrival = 'Request'
+                and (arrival = 'Request' or reporters is not null)
             order by payment_id
             """;
 
@@ -35,6 +36,9 @@ internal sealed record AssessedPayment
 {
     /// <summary>The shop's id of the payment.</summary>
     public required string PaymentId { get; init; }
+
+    /// <summary>The ids that other systems have for the payment, or null.</summary>
+    public string[]? OtherIds { get; init; }
 
     /// <summary>The time of the payment.</summary>
     public required DateTimeOffset AttemptedAt { get; init; }

@@ -38,13 +38,13 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
             case PaymentAttempted payment:
                 return Decide(payment);
             case PaymentDisputed dispute:
-                if (LabelStore.IsFraud(dispute))
+                if (Dispute.From(dispute).ClaimsFraud)
                 {
                     _learner.Exclude(dispute.PaymentId);
                 }
 
                 Count([PaymentVector.ToLabelEvent(
-                    _payments[dispute.PaymentId], LabelStore.IsFraud(dispute), dispute.DisputedAt)]);
+                    _payments[dispute.PaymentId], Dispute.From(dispute).ClaimsFraud, dispute.DisputedAt)]);
                 return null;
             case OrderPlaced order when _isPaid.GetValueOrDefault(order.OrderId, true):
                 Count(TrustedEvents.From(order));

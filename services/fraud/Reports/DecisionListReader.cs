@@ -51,7 +51,7 @@ internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider
     // One flagged payment does not make a whole ring relevant, and would be lost among its payments.
     private const string Matching = $"""
         from decisions d
-        where (@Search::text is null or payment_id = @Search or order_id = @Search
+        where (@Search::text is null or payment_id = @Search or other_ids && array[@Search] or order_id = @Search
             or customer_id = coalesce((select customer_id from merged_customers where merged_id = @Search), @Search))
             and (@Decision::text is null or decision = @Decision and not step_up)
             and (@StepUp::text is null or {StepUpState.WasRequested} and @StepUp in ('any', {StepUpState.Expression}))

@@ -21,7 +21,8 @@ internal sealed class PaymentEventReader(NpgsqlDataSource database, ExplanationR
                     case when a.closed_by is distinct from '{Outcome.ByBank}' then a.outcome end as verdict
                 from alert_payments p join alerts a using (alert_id) left join cases c using (case_id)
                 where p.payment_id = d.payment_id limit 1) flagged on true
-            where payment_id = any(@Payments) or order_id = @Order or d.customer_id = coalesce(
+            where payment_id = any(@Payments) or other_ids && @Payments or order_id = @Order
+                or d.customer_id = coalesce(
                 (select customer_id from merged_customers where merged_id = @Customer), @Customer)
         ), events (payment_id, rank, kind, at, outcome) as (
             select payment_id, 0, 'payment', attempted_at, null from payments
@@ -37,7 +38,7 @@ internal sealed class PaymentEventReader(NpgsqlDataSource database, ExplanationR
             from payments join labels using (payment_id)
             where source = 'analyst' and known_at is distinct from closed_at
             union all
-            select payment_id, 3, 'dispute', known_at, reason
+            select payment_id, 3, 'dispute', known_at, nullif(concat_ws(', ', reason, nullif(status, 'open')), '')
             from payments join labels using (payment_id) where source = 'dispute'
         )
         select * from events join payments using (payment_id)

@@ -1,3 +1,4 @@
+using Ecom.Contracts.Payments;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
@@ -76,6 +77,7 @@ internal sealed partial class CurrentRules(
             Active = active,
             Shadows = [.. live["shadow"].Select(ShadowRule.From)],
             Lists = ListIndex.Create(await lists.ReadLiveAsync(cancellation)),
+            AllowLists = [.. known.Where(list => list.Action == RuleAction.Allow).Select(list => list.Name)],
         };
     }
 
@@ -116,6 +118,14 @@ internal sealed record RulesSnapshot
     public required IReadOnlyList<ShadowRule> Shadows { get; init; }
 
     public required ListIndex Lists { get; init; }
+
+    public IReadOnlyList<string> AllowLists { get; init; } = [];
+
+    /// <summary>Returns the list entries that match. A guest is not allowed for the customer's sake.</summary>
+    public IEnumerable<ListHit> FindHits(
+        PaymentAttempted payment, IReadOnlyDictionary<string, string> texts, DateTimeOffset now) => Lists
+            .FindHits(texts, now)
+            .Where(hit => !(payment.IsGuest && hit.Value == payment.CustomerId && AllowLists.Contains(hit.List)));
 
     /// <summary>Returns the shadow rules that match a payment, as code@version.</summary>
     public IReadOnlyList<string> MatchShadows(PaymentFacts facts)

@@ -7,7 +7,7 @@ namespace Ecom.Fraud.Screening;
 
 /// <summary>Applies a late bank result. Idempotent: a result that is already known changes nothing.</summary>
 [Batched]
-internal sealed class BankResultReportedConsumer(FraudEngine engine, WaitingResultStore waiting)
+internal sealed class BankResultReportedConsumer(FraudEngine engine, DecisionStore store, WaitingResultStore waiting)
     : IConsumer<BankResultReported>
 {
     public async Task Consume(ConsumeContext<BankResultReported> context)
@@ -18,10 +18,16 @@ internal sealed class BankResultReportedConsumer(FraudEngine engine, WaitingResu
             ThreeDsResult = message.Authentication,
             CvcResult = message.CodeCheck,
             AvsResult = message.AddressCheck,
+            ProviderRisk = message.ProviderRisk,
+            DeclineCode = message.DeclineCode,
             Succeeded = message.Succeeded,
             OrderId = message.OrderId,
         };
-        if (await engine.ReviseAsync(message.PaymentId, result, Arrival.Bus, cancellation) is null)
+        if (message.Report is { } report && await store.FindPaymentAsync(report.PaymentId, cancellation) is not null)
+        {
+            await engine.DecideAsync(report, Arrival.Bus, cancellation);
+        }
+        else if (await engine.ReviseAsync(message.PaymentId, result, Arrival.Bus, cancellation) is null)
         {
             await waiting.AddAsync(message.PaymentId, result, cancellation);
         }

@@ -9,6 +9,8 @@ namespace Ecom.Fraud.Screening;
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record BankResultRequest
 {
+    private const int MaxOtherIds = 10;
+
     /// <summary>The 3-D Secure result: authenticated, attempted, failed, unavailable, or the letter code.</summary>
     public string? ThreeDsResult { get; init => field = CleanText.Clean(value); }
 
@@ -26,6 +28,15 @@ internal sealed record BankResultRequest
     /// <summary>The shop's id of the order, if it did not exist when the payment was assessed.</summary>
     public string? OrderId { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The payment provider's own rating: normal, elevated or highest. Other values have no effect.</summary>
+    public string? ProviderRisk { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>Why the bank declined the payment, such as stolen_card.</summary>
+    public string? DeclineCode { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>Up to 10 ids that other systems have for this attempt, such as the provider's charge id.</summary>
+    public string[]? OtherIds { get; init => field = value?.Select(id => CleanText.Clean(id) ?? "").ToArray(); }
+
     /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
     public Dictionary<string, string[]> Validate()
     {
@@ -37,11 +48,17 @@ internal sealed record BankResultRequest
             ("cvcResult", CvcResult is not null && result.CvcResult is null, "Must be match, mismatch or unchecked."),
             ("avsResult", AvsResult is not null && result.AvsResult is null,
                 "Must be match, partial, mismatch or unchecked."),
-            ("orderId", OrderId is { } id && (id.Length > CleanText.MaxIdLength || Placeholders.Contains(id)),
+            ("orderId", OrderId is not null && !IsId(OrderId),
                 $"Must be an id of at most {CleanText.MaxIdLength} characters."),
+            ("declineCode", DeclineCode?.Length > CleanText.MaxIdLength,
+                $"Must have at most {CleanText.MaxIdLength} characters."),
+            ("otherIds", OtherIds is not null && (OtherIds.Length > MaxOtherIds || !OtherIds.All(IsId)),
+                $"Must be at most {MaxOtherIds} ids of at most {CleanText.MaxIdLength} characters."),
             ("$", this == new BankResultRequest(), "Send threeDsResult, cvcResult, avsResult, succeeded or orderId."),
         ];
         return checks.Where(one => one.IsInvalid).ToDictionary(one => one.Field, one => new[] { one.Problem });
+
+        static bool IsId(string id) => id.Length is > 0 and <= CleanText.MaxIdLength && !Placeholders.Contains(id);
     }
 
     public BankResult ToResult() => new()
@@ -49,6 +66,8 @@ internal sealed record BankResultRequest
         ThreeDsResult = PaymentChecks.Authentication(ThreeDsResult),
         CvcResult = PaymentChecks.Code(CvcResult),
         AvsResult = PaymentChecks.Address(AvsResult),
+        ProviderRisk = PaymentChecks.ProviderRisk(ProviderRisk),
+        DeclineCode = DeclineCode?.ToLowerInvariant(),
         Succeeded = Succeeded,
         OrderId = OrderId,
     };

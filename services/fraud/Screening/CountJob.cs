@@ -8,14 +8,15 @@ namespace Ecom.Fraud.Screening;
 
 /// <summary>
 /// Adds payments to the online state if a crash or a Redis outage interrupted them between the decision and the count,
-/// without waiting for a redelivery. Also applies bank results that overtook their payment, and prunes old records of
-/// counted changes.
+/// without waiting for a redelivery. Also applies bank results that overtook their payment, alerts the team to
+/// disputes, and prunes old records of counted changes.
 /// </summary>
 internal sealed class CountJob(
     PaymentReader ledger,
     DecisionWriter decisions,
     FraudEngine engine,
     WaitingResultStore waiting,
+    DisputeAlertWriter disputes,
     RecentChangeStore recent,
     TimeProvider clock,
     Leases leases,
@@ -44,6 +45,7 @@ internal sealed class CountJob(
 
         await waiting.DrainAsync(
             (paymentId, result) => engine.ReviseAsync(paymentId, result, Arrival.Bus, cancellation), cancellation);
+        await disputes.RunAsync(cancellation);
         await recent.PruneAsync(cancellation);
     }
 }

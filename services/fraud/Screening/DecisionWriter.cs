@@ -33,7 +33,7 @@ internal sealed class DecisionWriter(
 {
     /// <summary>
     /// Locks payments, calls <paramref name="evaluate"/> for those without a stored decision, stores the new decisions,
-    /// revises the others and counts the payments.
+    /// revises the others and counts the payments. Another report of a stored payment is only marked as such.
     /// </summary>
     public async Task WriteOnceAsync(
         IReadOnlyList<PendingPayment> round,
@@ -44,6 +44,12 @@ internal sealed class DecisionWriter(
         try
         {
             await decisions.LockAndLoadAsync(connection, round, cancellation);
+            foreach (var pending in round.Where(one => one.MayJoin))
+            {
+                pending.SameAs = await PaymentIdStore.JoinAsync(connection, pending.Payment, cancellation);
+            }
+
+            round = [.. round.Where(one => one.SameAs is null)];
             PendingPayment[] undecided = [.. round.Where(one => one is { Decision: null, SeparateResult: null })];
             if (undecided.Length > 0)
             {

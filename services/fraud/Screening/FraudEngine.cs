@@ -88,8 +88,26 @@ internal sealed class FraudEngine
             : null;
 
     /// <summary>Decides payments that share no lock. Each one sees the payments before it.</summary>
-    public Task DecideTogetherAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation) =>
-        _writer.WriteOnceAsync(round, EvaluateAsync, cancellation);
+    public async Task DecideTogetherAsync(IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
+    {
+        await _writer.WriteOnceAsync(round, EvaluateAsync, cancellation);
+
+        // A report of a stored payment needs that payment's locks too, so it gets a round of its own.
+        foreach (var pending in round.Where(one => one.SameAs is not null))
+        {
+            Activity.Current = pending.Trace;
+            var known = await _store.FindPaymentAsync(pending.SameAs!, cancellation) ?? pending.Payment;
+            var joined = new PendingPayment(PaymentEvidence.Merge(known, pending.Payment), pending.Arrival)
+            {
+                Report = pending.Payment,
+                SeparateResult = pending.BankResult,
+            };
+            await _writer.WriteOnceAsync([joined], EvaluateAsync, cancellation);
+
+            // If the payment was erased in the meantime, its report is not stored either.
+            pending.SetStored(joined.Decision ?? await PreviewAsync(pending.Payment, cancellation));
+        }
+    }
 
     /// <summary>Returns the decision that a payment would get, without storing or counting anything.</summary>
     public async Task<Decision> PreviewAsync(PaymentAttempted payment, CancellationToken cancellation)
@@ -169,18 +187,21 @@ internal sealed class FraudEngine
             Vector = vector,
             Texts = texts,
             Opinion = champion?.Prediction,
-            Listed = [.. rules.Lists.FindHits(texts, now), .. pending.Holds],
+            Listed = [.. rules.FindHits(payment, texts, now), .. pending.Holds],
             ClearedReasons = pending.ClearedReasons,
             WithoutHistory = withoutHistory,
             CanStepUp = pending.CanStepUp,
         };
         var result = RiskCombiner.Decide(rules.Active, facts, serving.Policy, champion);
+        result = payment is { ReportedBy: not null, Succeeded: true } ? result.WithoutBlock() : result;
 
         // An erased customer's payment is not stored, so nobody could review it.
         var isRefused = pending is { IsErased: true, Holds: not [] } && result.Decision == FraudDecision.Review;
         return new Decision
         {
             PaymentId = payment.PaymentId,
+            OtherIds = [.. payment.OtherIds?.Except([payment.PaymentId]) ?? []],
+            Reporters = [payment.ReportedBy ?? PaymentMatch.Checkout],
             OrderId = payment.OrderId,
             CustomerId = payment.CustomerId,
             Amount = payment.Amount,

@@ -22,7 +22,7 @@ internal sealed class ImportJob(
     FeatureSet set,
     FeatureWriter writer,
     FraudEngine engine,
-    LabelStore labels,
+    DisputeStore disputes,
     LabelFeatureWriter labelState,
     Generations generations,
     LateFailures failures,
@@ -116,7 +116,7 @@ internal sealed class ImportJob(
             var before = await labelState.ReadNewestAsync(cancellation);
             foreach (var step in round.Where(step => step.Dispute is not null))
             {
-                await labels.RecordAsync(step.Dispute!, cancellation);
+                await disputes.RecordAsync(step.Dispute!, cancellation);
             }
 
             await labelState.CountAsync(before, int.MaxValue, cancellation);

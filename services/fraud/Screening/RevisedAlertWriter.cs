@@ -44,7 +44,7 @@ internal sealed class RevisedAlertWriter(
             return revised with { AlertId = await RaiseAsync(connection, pending, revised, cancellation) };
         }
 
-        var (alert, isTaken) = await LockAsync(connection, revised, cancellation);
+        var (alert, isTaken) = await LockAsync(connection, revised.PaymentId, revised.Revisions[^1].At, cancellation);
         if ((alert.State != AlertState.Open && alert.ClosedBy != By) || (isMilder && isTaken))
         {
             return null;
@@ -67,7 +67,7 @@ internal sealed class RevisedAlertWriter(
             update alert_payments set expected_loss = @ExpectedLoss where payment_id = @PaymentId;
             """;
 
-        var (alert, _) = await LockAsync(connection, revised, cancellation);
+        var (alert, _) = await LockAsync(connection, revised.PaymentId, revised.Revisions[^1].At, cancellation);
         await connection.ExecuteAsync(
             Sql, new { alert.AlertId, revised.PaymentId, revised.ExpectedLoss }, cancellation);
     }
@@ -95,8 +95,8 @@ internal sealed class RevisedAlertWriter(
     }
 
     // Cases are locked before alerts. A merge can move the payment or its alert while this waits.
-    private static async Task<(AlertRow Alert, bool IsTaken)> LockAsync(
-        NpgsqlConnection connection, Decision revised, CancellationToken cancellation)
+    public static async Task<(AlertRow Alert, bool IsTaken)> LockAsync(
+        NpgsqlConnection connection, string paymentId, DateTimeOffset now, CancellationToken cancellation)
     {
         const string OfPayment = "alert_id = (select alert_id from alert_payments where payment_id = @paymentId)";
         const string LockCase = $"""
@@ -105,7 +105,6 @@ internal sealed class RevisedAlertWriter(
             for update
             """;
 
-        var (paymentId, now) = (revised.PaymentId, revised.Revisions[^1].At.UtcDateTime);
         while (true)
         {
             var (caseId, isTaken) = await connection.QuerySingleOrDefaultAsync<(Guid?, bool)>(
@@ -162,7 +161,9 @@ internal sealed class RevisedAlertWriter(
                 HasOthers, new { alert.AlertId, revised.PaymentId }, cancellation));
         var outcome = isOpen ? null
             : revised.Action == FraudDecision.Allow ? Outcome.FalsePositive : Outcome.Inconclusive;
-        var strictest = new[] { revised.Action, Enum.Parse<FraudDecision>(alert.Decision) }.Max();
+        var strictest = revised is { IsTaken: true, Action: FraudDecision.Review } && alert.Occurrences == 1
+            ? revised.Action
+            : new[] { revised.Action, Enum.Parse<FraudDecision>(alert.Decision) }.Max();
         var (now, score) = (revised.Revisions[^1].At, Math.Max(alert.Score, revised.Score));
         var reasons = ShownReasons.Select(revised.Reasons);
         var updated = await connection.QuerySingleAsync<AlertRow>(
@@ -195,7 +196,8 @@ internal sealed class RevisedAlertWriter(
         };
     }
 
-    private async Task PublishAsync(
+    /// <summary>Publishes the change of a locked alert, and opens or closes its case to match.</summary>
+    public async Task PublishAsync(
         NpgsqlConnection connection, FraudAlertUpdated update, CancellationToken cancellation)
     {
         // A case that a person opened, or in which the team has resolved an alert, is left to the team.

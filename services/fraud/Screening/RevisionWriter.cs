@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rules;
@@ -9,7 +10,7 @@ using Npgsql;
 
 namespace Ecom.Fraud.Screening;
 
-/// <summary>Revises stored decisions when results from the bank arrive.</summary>
+/// <summary>Revises stored decisions when results from the bank or other systems' reports arrive.</summary>
 /// <remarks>
 /// It uses the rules, model and costs of the first decision. Call it on the connection that holds the payments' locks.
 /// </remarks>
@@ -18,6 +19,7 @@ internal sealed class RevisionWriter(
     RuleSetStore ruleSets,
     CurrentModels models,
     PolicyStore policies,
+    EvidenceWriter evidence,
     RevisedAlertWriter alerts,
     Outbox outbox,
     TimeProvider clock)
@@ -27,18 +29,23 @@ internal sealed class RevisionWriter(
         NpgsqlConnection connection, IReadOnlyList<PendingPayment> round, CancellationToken cancellation)
     {
         var simple = new List<(PendingPayment, Decision)>();
-        foreach (var pending in round)
+        foreach (var pending in round.Where(one => one is { IsFirst: false, Decision: not null }))
         {
-            var now = StoredTime.Truncate(clock.GetUtcNow());
-            if (pending is not { IsFirst: false, Decision: { } before }
-                || before.Record(pending.BankResult, pending.RejectsConflicts, now) is not { } recorded)
+            var (before, now) = (pending.Decision!, StoredTime.Truncate(clock.GetUtcNow()));
+            var (fuller, added) = await evidence.AddAsync(connection, pending, cancellation);
+
+            // Another system may have its own name for the order.
+            var result = pending.BankResult;
+            result = pending.Report is null || before.OrderId is null ? result : result with { OrderId = null };
+            if (fuller.Record(result, pending.RejectsConflicts, now, added) is not { } recorded)
             {
                 continue;
             }
 
-            var revised = await EvaluateAsync(connection, pending, recorded, cancellation);
+            var revised = HoldIfTaken(before, await EvaluateAsync(connection, pending, recorded, cancellation));
             var changesAlert = revised.Action != before.Action || revised.NeedsAlert != before.NeedsAlert
-                || (revised.NeedsAlert && revised.Risk != before.Risk);
+                || (revised.NeedsAlert && revised.Risk != before.Risk)
+                || (revised.NeedsAlert && pending.Report is not null && revised.OrderId != before.OrderId);
             if (!changesAlert && revised.ExpectedLoss == before.ExpectedLoss)
             {
                 simple.Add((pending, revised));
@@ -50,7 +57,7 @@ internal sealed class RevisionWriter(
             if (changesAlert)
             {
                 revised = await alerts.TryUpdateAsync(connection, pending, revised, cancellation)
-                    ?? recorded.Revise(before.ToResult() with { StepUp = false });
+                    ?? HoldIfTaken(before, recorded.Revise(before.ToResult() with { StepUp = false }));
             }
 
             if (before.AlertId is not null)
@@ -68,12 +75,18 @@ internal sealed class RevisionWriter(
         }
     }
 
+    // A checkout that got Block after the bank's authorisation has voided it, so that block stands.
+    private static Decision HoldIfTaken(Decision before, Decision revised) =>
+        revised.IsTaken && before is not { Action: FraudDecision.Block, Succeeded: true }
+            ? revised.Revise(revised.ToResult().WithoutBlock())
+            : revised;
+
     private async Task<Decision> EvaluateAsync(
         NpgsqlConnection connection, PendingPayment pending, Decision decision, CancellationToken cancellation)
     {
         var (newest, before) = (decision.Revisions[^1], decision.ToResult());
         var checks = newest.Result.GetTexts();
-        if (!newest.Result.CanChange(before))
+        if (!newest.Result.CanChange(before) && (newest.AddedFields is [] || before.Decision == FraudDecision.Block))
         {
             return decision;
         }

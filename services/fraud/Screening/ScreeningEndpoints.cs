@@ -103,7 +103,11 @@ internal static class ScreeningEndpoints
     }
 
     private static async Task<Results<Ok<CheckoutResponse>, ValidationProblem, ProblemHttpResult>> ReportBankResult(
-        string paymentId, BankResultRequest request, FraudEngine engine, CancellationToken cancellation)
+        string paymentId,
+        BankResultRequest request,
+        FraudEngine engine,
+        DecisionStore decisions,
+        CancellationToken cancellation)
     {
         if (request.Validate() is { Count: > 0 } problems)
         {
@@ -120,7 +124,14 @@ internal static class ScreeningEndpoints
                 statusCode: StatusCodes.Status404NotFound);
         }
 
-        return result.FindConflicts(decision.BankResult) is [_, ..] conflicts
+        var conflicts = result.FindConflicts(decision.BankResult);
+        if (conflicts is [] && request.OtherIds is [_, ..] ids)
+        {
+            await decisions.AddIdsAsync(decision.PaymentId, ids, cancellation);
+            decision = decision with { OtherIds = [.. decision.OtherIds.Union(ids).Except([decision.PaymentId])] };
+        }
+
+        return conflicts is [_, ..]
             ? TypedResults.Problem(
                 title: "The result contradicts an earlier one",
                 detail: $"A different {string.Join(" and ", conflicts)} was reported before, so this result was not "

@@ -31,7 +31,10 @@ internal sealed class VerificationReader(
         foreach (var row in rows)
         {
             var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
-            items.Add(await VerifyAsync(row.ToDecision(vector).GetFirst(), cancellation));
+            var decision = row.ToDecision(vector);
+            var hasFirstVector = decision.Revisions.All(revision => revision.AddedFields is []);
+            var first = decision.GetFirst();
+            items.Add(Describe(first, hasFirstVector ? await IsSameAsync(first, cancellation) : null));
         }
 
         return new VerificationPage
@@ -42,7 +45,7 @@ internal sealed class VerificationReader(
         };
     }
 
-    private async Task<VerifiedDecision> VerifyAsync(Decision decision, CancellationToken cancellation) => new()
+    private static VerifiedDecision Describe(Decision decision, bool? same) => new()
     {
         PaymentId = decision.PaymentId,
         Decision = decision.Action,
@@ -52,7 +55,7 @@ internal sealed class VerificationReader(
         DegradedBecause = decision.DegradedBecause,
         DecidedBy = decision.DecidedBy,
         ModelVersion = decision.Prediction?.Version,
-        Same = await IsSameAsync(decision, cancellation),
+        Same = same,
     };
 
     // Uses only the stored vector: first the model of that time scores it, then the rules of that time are evaluated.
@@ -96,7 +99,7 @@ internal sealed class VerificationReader(
             && IsSame(one.Score, other.Score) && IsSame(one.Anomaly ?? -1, other.Anomaly ?? -1));
 
     private static bool IsSame(Decision decision, RiskResult result) =>
-        decision.Action == result.Decision
+        (decision.Action == result.Decision || (decision.IsTaken && decision.Action == result.WithoutBlock().Decision))
         && IsSame(decision.Score, result.Score)
         && decision.Reasons.Where(reason => !ModelReasons.Includes(reason)).ToArray() is var byRules
         && byRules.Length == result.Reasons.Count
@@ -151,7 +154,7 @@ internal sealed record VerifiedDecision
 
     /// <summary>
     /// Whether the model, policy and rules of that time give the same result again. Null if they were not stored
-    /// because an earlier release made the decision.
+    /// because an earlier release made the decision, or if a later report has added to its features.
     /// </summary>
     public required bool? Same { get; init; }
 }

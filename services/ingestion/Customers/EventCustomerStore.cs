@@ -4,7 +4,6 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Envelopes;
-using Ecom.Shops.Privacy;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -13,7 +12,7 @@ using Npgsql;
 namespace Ecom.Ingestion.Customers;
 
 /// <summary>Finds out which person each incoming event belongs to, in the transaction that writes it.</summary>
-internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased, PersonalData personal)
+internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased)
 {
     private const string SharedPrefix = "shared-";
 
@@ -39,7 +38,11 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
             : read with
             {
                 CustomerId = current,
-                Message = MessageCustomers.Resolve(read.Message, merged),
+
+                // A provider's customer joined the account by an address, which anyone can type.
+                Message = read.Message is PaymentAttempted { ReportedBy: "provider" } charge
+                    ? charge with { CustomerId = current, IsGuest = true }
+                    : MessageCustomers.Resolve(read.Message, merged),
                 Link = MessageCustomers.Resolve(read.Link, merged),
             };
     }
@@ -56,24 +59,6 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
             cancellation);
         await CustomerKeyStore.AddAsync(
             connection, await FindOrderKeysAsync(connection, accepted, cancellation), backfill, cancellation);
-    }
-
-    /// <summary>Takes a guest's payment from the account, so that fraud does not judge it by that history.</summary>
-    public ReadEvent WithoutTrust(ReadEvent read)
-    {
-        if (read is not { IsGuest: true, Backfill: false, Message: PaymentAttempted payment, CustomerId: { } id }
-            || DerivedIds.IsDerived(id) || payment.AnonymousId is not { } browser)
-        {
-            return read;
-        }
-
-        return read with
-        {
-            CustomerId = null,
-            IsGuest = false,
-            BuyerEmailHash = CustomerKey.HashId(personal, id),
-            Message = payment with { CustomerId = null, PartitionKey = browser },
-        };
     }
 
     // The address on an order may be a friend's. It is a key only of a guest, or of an account that has no address of
@@ -127,11 +112,19 @@ internal sealed class EventCustomerStore(CustomerKeyStore keys, ErasedIds erased
         static string?[] GetNames(ReadEvent read) =>
             [read.BuyerEmailHash, read.BuyerIdHash, DerivedIds.GuestPrefix + read.BuyerEmailHash, read.AnonymousId];
 
-        static ReadEvent Name(ReadEvent read, string id) => read.Message is not OrderPlaced order ? read : read with
+        static ReadEvent Name(ReadEvent read, string id) => read.Message switch
         {
-            CustomerId = id,
-            IsGuest = true,
-            Message = order with { CustomerId = id, PartitionKey = id, IsGuest = order.AnonymousId is not null },
+            OrderPlaced order => read with
+            {
+                CustomerId = id,
+                IsGuest = true,
+                Message = order with { CustomerId = id, PartitionKey = id, IsGuest = order.AnonymousId is not null },
+            },
+
+            // A file of orders may know its customers by their addresses alone.
+            PaymentAttempted { Backfill: true, ReportedBy: null } => read,
+            PaymentAttempted payment => read with { Message = payment with { IsGuest = true } },
+            _ => read,
         };
     }
 

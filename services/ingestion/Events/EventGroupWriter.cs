@@ -70,7 +70,6 @@ internal sealed class EventGroupWriter(
         var rejected = events.Where((_, i) => outcomes[i]?.Rejection is { } why && why != ErasedEventCheck.Old);
         accepted = await consents.ApplyAsync(connection, accepted, rejected, cancellation);
         await customers.AddKeysAsync(connection, accepted, cancellation);
-        accepted = Array.ConvertAll(accepted, customers.WithoutTrust);
         await GuestStore.AddAsync(connection, personal, accepted, cancellation);
         var links = await WriteCustomersAsync(connection, accepted, cancellation);
         accepted = await GuestStore.LinkAsync(connection, accepted, cancellation);
@@ -268,7 +267,8 @@ internal sealed class EventGroupWriter(
         foreach (var read in events.Where((_, i) => outcomes[i].Status == OutcomeStatus.Duplicate))
         {
             if (read.Message is PaymentAttempted { Backfill: false } payment
-                && payment is not { Authentication: null, CodeCheck: null, AddressCheck: null, Succeeded: null })
+                && payment is not ({ Authentication: null, CodeCheck: null, AddressCheck: null, Succeeded: null }
+                    and { ProviderRisk: null, DeclineCode: null, ReportedBy: null, OtherIds: null }))
             {
                 var result = new BankResultReported
                 {
@@ -278,6 +278,9 @@ internal sealed class EventGroupWriter(
                     CodeCheck = payment.CodeCheck,
                     AddressCheck = payment.AddressCheck,
                     Succeeded = payment.Succeeded,
+                    ProviderRisk = payment.ProviderRisk,
+                    DeclineCode = payment.DeclineCode,
+                    Report = payment is { ReportedBy: null, OtherIds: null } ? null : payment,
                     PartitionKey = payment.PartitionKey,
                 };
                 yield return new OutboxMessage(read.EventId, result, read.TraceParent);

@@ -1,5 +1,7 @@
 using System.Text.Json;
+using Ecom.Contracts.Payments;
 using Ecom.Ingestion.RawLog;
+using Ecom.Shops.Cleaning;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -8,15 +10,15 @@ namespace Ecom.Ingestion.Privacy;
 /// <summary>Finds disputes and rejected events without a customer by a person's orders, payments or address.</summary>
 internal sealed record RelatedEventQuery(string[] Orders, string[] Payments)
 {
-    // A dispute's key is its payment id and its reason.
+    // A dispute's key starts with its payment id.
     private const string Keys =
-        "business_keys where kind = 'PaymentDisputed' and split_part(id, chr(10), 1) = any(@Payments)";
+        "business_keys where kind = 'PaymentDisputed' and split_part(id, chr(10), 1) = any(@Disputed)";
 
     // Changes of products have no owner either, so the log is read only if there is a dispute.
     private const string Disputes = $"""
         events where exists (select from {Keys})
             and hashtext(coalesce(customer_id, anonymous_id)) is null
-            and kind = 'PaymentDisputed' and subject = any(@Payments)
+            and kind = 'PaymentDisputed' and subject = any(@Disputed)
         """;
 
     // A payload is whatever was sent, so its ids may be numbers and in camel case. All expressions are indexed.
@@ -38,6 +40,8 @@ internal sealed record RelatedEventQuery(string[] Orders, string[] Payments)
 
     /// <summary>The hashes of the addresses that only the person has.</summary>
     public string[] Emails { get; init; } = [];
+
+    public string[] Disputed => [.. Payments, .. Orders.Select(id => DisputeTerms.OrderPrefix + id)];
 
     public string[] OrdersAsJson => [.. Orders.SelectMany(Spell)];
 

@@ -22,8 +22,8 @@ public sealed record FraudAlertUpdated
     public int Version { get; init; } = 1;
 
     /// <summary>
-    /// The kind of change: "occurred", "escalated", "acknowledged", "assigned", "resolved", "reopened", "merged" or
-    /// "revised". Null in updates from earlier versions.
+    /// The kind of change: "occurred", "escalated", "acknowledged", "assigned", "resolved", "reopened", "merged",
+    /// "revised" or "disputed". Null in updates from earlier versions.
     /// </summary>
     public string? Change { get; init; }
 

@@ -24,7 +24,7 @@ public sealed record PaymentOutcomeChanged
     /// <summary>Whether screening held or blocked a customer's payment, and it has no label yet.</summary>
     public bool IsSuspected { get; init; }
 
-    /// <summary>The amount that was disputed for any reason, in the base currency; null without a dispute.</summary>
+    /// <summary>The amount of an open or lost dispute of any category; null if there is none.</summary>
     public Money? Disputed { get; init; }
 
     /// <summary>When the outcome changed, in UTC.</summary>

@@ -27,8 +27,10 @@ public sealed record BankResultReported
     /// <summary>As in <see cref="PaymentAttempted.DeclineCode"/>.</summary>
     public string? DeclineCode { get; init; }
 
-    /// <summary>As in <see cref="PaymentAttempted.OtherIds"/>.</summary>
-    public IReadOnlyList<string>? OtherIds { get; init; }
+    /// <summary>
+    /// The whole repeat if it names its reporter or other ids, because it may know more; otherwise null.
+    /// </summary>
+    public PaymentAttempted? Report { get; init; }
 
     /// <summary>Whether the processor accepted the payment; null if not reported.</summary>
     public bool? Succeeded { get; init; }

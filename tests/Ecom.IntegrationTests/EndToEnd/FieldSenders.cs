@@ -41,6 +41,8 @@ internal sealed class FieldSenders(HttpClient client)
          "email":"ann@example.org","billing_country":"GB","shipping_country":"FR","billing_address":"1 High St",
          "shipping_address":"2 High St","terminal_id":"t-1","succeeded":true,"card_funding":"prepaid",
          "phone":"+44 7700 900123","email_is_disposable":true,"ip_is_proxy":true,"fields":{"channel":"kiosk-7"},
+         "other_ids":["ch-#"],"reported_by":"shop","provider_risk":"normal","decline_code":"none_given",
+         "payment_method":"card","wallet":"apple_pay",
          "avs_result":"N","cvc_result":"M","three_ds_result":"failed","products":[
          {"product_id":"GIFT","price":251.17,"quantity":2,"gift_card":true},{"product_id":"tea","price":502.34}]}
         """;

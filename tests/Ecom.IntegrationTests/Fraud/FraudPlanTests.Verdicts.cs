@@ -66,6 +66,9 @@ public sealed partial class FraudPlanTests
         await AssertCheapAsync<CaseStore>(store => store.ListAsync(new() { Identifier = "k39" }, 0, Page, default));
         await AssertCheapAsync<DecisionListReader>(
             list => list.ListAsync(new() { Identifier = "k39" }, "-time", 0, Page, default));
+        await AssertCheapAsync<DisputeStore>(disputes => disputes.ListAsync("p39", default));
+        await AssertCheapAsync<DisputeStore>(disputes => disputes.ListAsync(GetId(Many + 1), default));
+        await AssertCheapAsync<DisputeAlertWriter>(alerts => alerts.RunAsync(default));
         await AssertCheapAsync<LabelStore>(
             labels => labels.RecordAsync(new NewLabel(Guid.NewGuid(), "p39", true, "dispute", null, _now), default));
     }

@@ -111,7 +111,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
             memory.Add(counted);
             foreach (var dispute in disputes.Where(one => one.PaymentId == payment.PaymentId))
             {
-                memory.Add(PaymentVector.ToLabelEvent(counted, LabelStore.IsFraud(dispute), dispute.DisputedAt));
+                memory.Add(PaymentVector.ToLabelEvent(counted, dispute.Reason == "fraudulent", dispute.DisputedAt));
             }
         }
 

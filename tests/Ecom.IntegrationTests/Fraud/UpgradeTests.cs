@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Fraud;
 using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Labels;
 using Ecom.Fraud.Screening;
 using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Infrastructure;
@@ -55,6 +56,26 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
             await connection.QuerySingleAsync<int>("select count(*) from uncounted") == 0);
         Assert.Equal(
             "old-1", await connection.QuerySingleAsync<string>("select payment_id from labels where fraud"));
+    }
+
+    [Fact]
+    public async Task A_stored_dispute_that_was_no_fraud_is_taken_back()
+    {
+        var database = await backends.CreateEmptyDatabaseAsync("fraud");
+        OldDatabase.MigrateTo("044", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
+        await using var source = NpgsqlDataSource.Create(database.ConnectionString);
+        await using var connection = await source.OpenConnectionAsync();
+        await connection.ExecuteAsync("""
+            insert into labels (label_id, payment_id, fraud, source, reason, known_at, received_at)
+            select gen_random_uuid(), id, true, source, reason, now(), now()
+            from (values ('a', 'dispute', 'general'), ('b', 'dispute', 'fraudulent'), ('c', 'analyst', null),
+                ('c', 'dispute', 'general')) as old (id, source, reason)
+            """);
+
+        OldDatabase.MigrateTo("045", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
+
+        Assert.Equal([false, true, true], await connection.QueryAsync<bool>(
+            $"select distinct on (payment_id) fraud from labels order by payment_id, {LabelStore.Newest}"));
     }
 
     [Fact]

@@ -33,7 +33,7 @@ public sealed partial class VerdictTests
         }));
         await listener.Ready;
         await shop.PublishAsync(Guid.NewGuid(), Dispute("imported", "product_not_received") with { Backfill = true });
-        await Get<LabelStore>().RecordAsync(Dispute("early", "fraudulent"), default);
+        await Get<DisputeStore>().RecordAsync(Dispute("early", "fraudulent"), default);
         await shop.PayAsync("none", new { paymentId = "early", orderId = (string?)null });
         await shop.PayAsync("none", new { paymentId = "imported" });
         var held = await shop.PayAsync("odd", Buyer, new { paymentId = "held" });
@@ -70,7 +70,7 @@ public sealed partial class VerdictTests
         var paid = await shop.PayAsync(
             "odd", new JsonObject { [field] = _id }, Mailbox, details, new { ip = "192.0.2.77", cardBin = "455555" });
         await shop.PostAsync($"cases/{await shop.GetCaseAsync(paid)}/notes", new { note = $"note{_id}" });
-        await Get<LabelStore>().RecordAsync(Dispute(details.paymentId, "duplicate"), default);
+        await Get<DisputeStore>().RecordAsync(Dispute(details.paymentId, "duplicate"), default);
         await AddEntryAsync("device", details.deviceId, "Allow");
 
         var export = await shop.GetAsync($"customers/{_id}/export");
@@ -82,7 +82,7 @@ public sealed partial class VerdictTests
         Assert.Equal([$"Allow why{_id}"], Read(export["listEntries"]!, "action", "reason"));
 
         await EraseAsync(_id, field == "anonymousId" ? [_id] : []);
-        await Get<LabelStore>().RecordAsync(Dispute(details.paymentId, $"late{_id}"), default);
+        await Get<DisputeStore>().RecordAsync(Dispute(details.paymentId, $"late{_id}"), default);
 
         var texts = paid["texts"]!;
         Assert.Empty(await FindStoredAsync($"{_id}|{texts["card"]}|{texts["mailbox"]}|{texts["ip"]}"));
@@ -115,7 +115,7 @@ public sealed partial class VerdictTests
     {
         var paid = await shop.PayAsync("odd", Buyer, Mailbox, new { deviceId = $"d{_id}" });
         await shop.PayAsync("none", Buyer);
-        await Get<LabelStore>().RecordAsync(Dispute($"{paid["paymentId"]}", $"stolen by {_id}"), default);
+        await Get<DisputeStore>().RecordAsync(Dispute($"{paid["paymentId"]}", $"stolen by {_id}"), default);
         var preview = await shop.GetAsync($"customers/{_id}/erasure");
         Assert.Equal("1 1 ", $"{preview["openCases"]} {preview["expectedHold"]!["payments"]} {preview["legalHold"]}");
 

@@ -19,7 +19,8 @@ public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<Ve
 
     private object Buyer => new { customerId = _id, cardFingerprint = _id };
 
-    public Task InitializeAsync() => shop.QueryAsync("delete from alerts; delete from cases; delete from clearances");
+    public Task InitializeAsync() => shop.QueryAsync(
+        "update labels set alert_due = false; delete from alerts; delete from cases; delete from clearances");
 
     public Task DisposeAsync() => Task.CompletedTask;
 

@@ -97,7 +97,8 @@ public sealed partial class DeskTests
         Assert.Equal(0, await CountAsync("recommendation", $"identities where anonymous_id = '{browser}'"));
         Assert.Equal(1, await CountAsync("recommendation", $"visitor_products where visitor = 'a:{browser}'"));
         Assert.Equal(0, await CountAsync("fraud", $"sightings where entity = '{browser}' and customer_id = '{id}'"));
-        Assert.Equal(1, await CountAsync("fraud", $"decisions where payment_id = '{browser}' and customer_id is null"));
+        const string Untrusted = "(is_guest or customer_id is null)";
+        Assert.Equal(1, await CountAsync("fraud", $"decisions where payment_id = '{browser}' and {Untrusted}"));
         await FailAsync(409, desk.Client.ExportAsync(new() { AnonymousId = browser }));
         Assert.Equal(0, await CountAsync("ingestion", $"identities where anonymous_id = '{browser}'"));
     }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
 
 namespace Ecom.UnitTests.Contracts;
 
@@ -19,8 +20,8 @@ internal static class Messages
     {
         var records = types.Where(IsRecord).ToArray();
 
-        // The state of an order consists of messages.
-        var parts = records.Where(record => record != typeof(OrderState))
+        // The state of an order consists of messages, and a bank result can contain one.
+        var parts = records.Where(record => record != typeof(OrderState) && record != typeof(BankResultReported))
             .SelectMany(record => record.GetProperties().Where(property => property.Name != "EqualityContract"))
             .SelectMany(property => Mentioned(property.PropertyType))
             .ToHashSet();

@@ -250,6 +250,22 @@ public sealed class VocabularyTests
         Assert.Equal("fraudulent", Read.Message<PaymentDisputed>(read).Reason);
     }
 
+    [Theory]
+    [InlineData(null, null, "fraud open")]
+    [InlineData("unrecognized", "needs_response", "fraud open")]
+    [InlineData("10.4 Other Fraud", "warning_closed", "fraud closed")]
+    [InlineData("4837", "ACCEPTED", "fraud lost")]
+    [InlineData("misc", "warning", "fraud warning")]
+    [InlineData("general", "won", "other won")]
+    [InlineData("bank_cannot_process", "warning_needs_response", "other inquiry")]
+    [InlineData("Non-fraud: 13.1", null, "other open")]
+    public void A_dispute_has_a_category_and_a_status(string? reason, string? status, string expected)
+    {
+        var read = Read.Message<PaymentDisputed>(Read.Track("Payment Disputed", new { order_id = 7, reason, status }));
+
+        Assert.Equal((expected, "order:7"), ($"{read.Category} {read.Status}", read.PaymentId));
+    }
+
     [Fact]
     public void A_cancellation_names_its_order()
     {

@@ -177,11 +177,12 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
         });
     }
 
+    // This status labels the payment without an alert, so that every alert follows from a decision.
     private static Draft Dispute(Draft payment) => new(
         "track",
         "Payment Disputed",
         new Fact { Kind = FactKind.Dispute, Reference = payment.Fact.Reference },
-        new { payment_id = payment.Fact.Reference, reason = "fraudulent" });
+        new { payment_id = payment.Fact.Reference, reason = "fraudulent", status = "refunded" });
 
     // Each browser belongs to one customer, so that the order of identifications does not matter.
     private Draft Identification()

@@ -1,0 +1,72 @@
+using Ecom.Contracts.Payments;
+
+namespace Ecom.Fraud.Payments;
+
+/// <summary>A stored payment that a report may be about.</summary>
+internal sealed record PaymentMatch
+{
+    /// <summary>The reporter of a payment that names none.</summary>
+    public const string Checkout = "checkout";
+
+    /// <summary>How far apart two reports can be if only the buyer connects them.</summary>
+    public static readonly TimeSpan BuyerWindow = TimeSpan.FromMinutes(15);
+
+    private static readonly TimeSpan _orderWindow = TimeSpan.FromDays(1);
+
+    public required string PaymentId { get; init; }
+
+    public string[] OtherIds { get; init; } = [];
+
+    public string[] Reporters { get; init; } = [Checkout];
+
+    public string? OrderId { get; init; }
+
+    public required long Amount { get; init; }
+
+    public required string Currency { get; init; }
+
+    public string? CardHash { get; init; }
+
+    public string? EmailHash { get; init; }
+
+    public bool? Succeeded { get; init; }
+
+    public bool WasBlocked { get; init; }
+
+    public required DateTimeOffset AttemptedAt { get; init; }
+
+    /// <summary>Returns the payment that a report is about, or null if it is a new attempt.</summary>
+    public static PaymentMatch? Choose(PaymentAttempted report, IEnumerable<PaymentMatch> candidates) => candidates
+        .Where(one => one.HasId(report.PaymentId) || (one.CanBe(report) && (one.SharesId(report) || one.Fits(report))))
+        .MaxBy(one => (
+            one.PaymentId == report.PaymentId,
+            one.HasId(report.PaymentId),
+            one.SharesId(report),
+            one.OrderId is not null && one.OrderId == report.OrderId,
+            one.Succeeded is not null && one.Succeeded == report.Succeeded,
+            !one.WasBlocked,
+            -one.GetDistance(report)));
+
+    private bool HasId(string id) => PaymentId == id || OtherIds.Contains(id);
+
+    private bool SharesId(PaymentAttempted report) => report.OtherIds?.Any(HasId) == true;
+
+    // A system reports each attempt under one id, so its second id is a second attempt.
+    private bool CanBe(PaymentAttempted report) => (Succeeded is null || Succeeded != !report.Succeeded)
+        && (!Reporters.Contains(report.ReportedBy ?? Checkout)
+            || (report.ReportedBy is null && report.OtherIds?.Contains(PaymentId) == true));
+
+    private bool Fits(PaymentAttempted report)
+    {
+        var isSameOrder = Compare(OrderId?.TrimStart('#'), report.OrderId?.TrimStart('#'));
+        var isSameCard = Compare(CardHash, report.CardHash);
+        var isSameBuyer = isSameCard ?? Compare(EmailHash, report.EmailHash) ?? false;
+        return (Amount, Currency) == (report.Amount.Amount, report.Amount.Currency) && isSameCard != false
+            && (isSameOrder ?? isSameBuyer)
+            && GetDistance(report) <= (isSameOrder is null ? BuyerWindow : _orderWindow);
+
+        static bool? Compare(string? one, string? other) => one is null || other is null ? null : one == other;
+    }
+
+    private TimeSpan GetDistance(PaymentAttempted report) => (AttemptedAt - report.AttemptedAt).Duration();
+}

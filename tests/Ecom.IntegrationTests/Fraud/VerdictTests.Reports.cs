@@ -1,0 +1,164 @@
+using Ecom.Contracts;
+using Ecom.Contracts.Fraud;
+using Ecom.Contracts.Payments;
+using Ecom.Features.Online;
+using Ecom.Fraud.Decisions;
+using Ecom.Fraud.Features;
+using Ecom.Fraud.Recovery;
+using Ecom.Fraud.Rules;
+using Ecom.Fraud.Screening;
+using Ecom.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Fraud;
+
+/// <content>The checkout (c), the shop (s) and the provider (p) report the same attempts.</content>
+public sealed partial class VerdictTests
+{
+    private readonly DateTimeOffset _paidAt = UtcNow.AddMinutes(-5);
+
+    [Theory]
+    [InlineData("c")]
+    [InlineData("s")]
+    [InlineData("p")]
+    [InlineData("cp")]
+    [InlineData("pc")]
+    [InlineData("sp")]
+    [InlineData("psc")]
+    [InlineData("cspcsp")]
+    [InlineData("csp", true)]
+    public async Task Two_declines_and_a_success_are_three_payments_whoever_reports_them(string by, bool atOnce = false)
+    {
+        var reports = by.SelectMany(who => Enumerable.Range(1, 3).Select(number =>
+            Report(who, number) with { Succeeded = number == 3, TerminalId = number == 3 ? "odd" : null }));
+        foreach (var together in reports.Chunk(atOnce ? 9 : 1))
+        {
+            await Task.WhenAll(together.Select((report, index) => (index % 2 == 0 ? shop.First : shop.Second).Services
+                .GetRequiredService<FraudEngine>().DecideAsync(report, Arrival.Bus, default)));
+        }
+
+        Assert.Equal(3, await shop.QueryAsync($"select count(*) from decisions where order_id = '{_id}'"));
+        Assert.Equal(5_000, await shop.QueryAsync("select sum(base_amount)::bigint from alerts"));
+        var next = (await DecideAsync(Report('c', 4) with { OrderId = $"next{_id}" })).Vector;
+        Assert.Equal(2, next["mailbox_failures_1h"]);
+        Assert.Equal(1, next["mailbox_buyers_1h_with_this"] - (by == "p" ? 1 : 0));
+        Assert.Equal(by == "s" ? 0 : 3, next["card_payments_1h"]);
+        Assert.Equal(by == "p" ? 0 : 3, next["customer_payments_1h"]);
+        Assert.Equal(by.Contains('c') ? 2 : 0, next["device_failures_1h"]);
+    }
+
+    [Fact]
+    public async Task A_later_report_is_counted_as_a_rebuild_would_and_can_hold_the_payment()
+    {
+        await DecideAsync(Report('s', 0) with { OrderId = $"earlier{_id}" });
+        var first = await DecideAsync(Report('p'));
+        var order = Report('s') with { TerminalId = "odd", GiftCards = Report('s').Amount };
+        var held = await DecideAsync(order);
+
+        Assert.Equal((FraudDecision.Allow, FraudDecision.Review), (first.Action, held.Action));
+        Assert.Equal((1, 0), (held.Vector["ip_payments_1h"], held.Vector["card_payments_1h"]));
+        Assert.Equal(1, held.Vector["gift_card_share"]);
+        var read = await shop.GetAsync($"decisions/{order.PaymentId}");
+        Assert.Equal(first.PaymentId, $"{read["paymentId"]}");
+        Assert.Equal(["provider", "shop"], read["reportedBy"]!.AsArray().GetValues<string>());
+        var live = Get<OnlineFeatures>().Active;
+        await Get<GenerationWriter>().FillAsync(live.InGeneration(91), [$"s0{_id}", first.PaymentId], default);
+        foreach (var entity in PaymentVector.GetLockKeys(PaymentVector.ToEvent(Report('c'))))
+        {
+            Assert.Equal(
+                (await live.InGeneration(91).ReadStoredAsync(entity, default)).Fields(),
+                (await live.ReadStoredAsync(entity, default)).Fields());
+        }
+    }
+
+    [Theory]
+    [InlineData("no order", 1)]
+    [InlineData("named", 1)]
+    [InlineData("other order", 2)]
+    [InlineData("other card", 2)]
+    [InlineData("other amount", 2)]
+    [InlineData("other outcome", 2)]
+    [InlineData("much earlier", 2)]
+    [InlineData("same reporter", 2)]
+    public async Task Only_reports_of_the_same_attempt_are_joined(string difference, int expected)
+    {
+        var (charge, named) = (Report('p'), $"named{_id}");
+        await DecideAsync(Report('c'));
+        await shop.PostAsync($"decisions/c1{_id}/bank-result", new { otherIds = new[] { named } });
+
+        await DecideAsync(difference switch
+        {
+            "no order" => charge with { OrderId = null },
+            "named" => charge with { PaymentId = named, OrderId = named, CardHash = named },
+            "other order" => charge with { OrderId = named },
+            "other card" => charge with { CardHash = named },
+            "other amount" => charge with { Amount = charge.Amount with { Amount = 4_999 } },
+            "other outcome" => charge with { Succeeded = false },
+            "much earlier" => charge with { OrderId = null, AttemptedAt = _paidAt.AddHours(-1) },
+            _ => charge with { ReportedBy = null },
+        });
+
+        Assert.Equal(expected, await shop.QueryAsync($"select count(*) from decisions where customer_id = '{_id}'"));
+    }
+
+    [Theory]
+    [InlineData("c", FraudDecision.Block)]
+    [InlineData("s", FraudDecision.Review)]
+    [InlineData("cp", FraudDecision.Review)]
+    public async Task A_payment_that_was_taken_is_held_instead_of_blocked(string by, FraudDecision expected)
+    {
+        await AddEntryAsync("customer", _id, "Block");
+        await JobCycle.RunAsync(Get<CurrentRules>());
+        foreach (var who in by)
+        {
+            await DecideAsync(Report(who) with { Succeeded = who == 'c' ? null : true });
+        }
+
+        var decision = await shop.GetAsync($"decisions/{by[0]}1{_id}");
+        Assert.Equal($"{expected}", $"{decision["decision"]}");
+        Assert.Equal($"{expected}", $"{(await shop.GetAsync($"alerts/{decision["alertId"]}"))["decision"]}");
+    }
+
+    [Fact]
+    public async Task A_guest_has_neither_the_history_nor_the_allowance_of_the_account()
+    {
+        await AddEntryAsync("customer", _id, "Allow");
+        await JobCycle.RunAsync(Get<CurrentRules>());
+
+        var own = await DecideAsync(Report('c') with { TerminalId = "odd" });
+        var guest = await DecideAsync(Report('p', 2) with { TerminalId = "odd", OrderId = $"other{_id}" });
+
+        Assert.Equal((FraudDecision.Allow, FraudDecision.Review), (own.Action, guest.Action));
+        Assert.Equal((_id, null), (guest.CustomerId, guest.Vector["customer_payments_1h"]));
+    }
+
+    [Fact]
+    public async Task Two_systems_can_report_under_one_id()
+    {
+        var id = (await DecideAsync(Report('s'))).PaymentId;
+        var charge = Report('p') with { PaymentId = id, ProviderRisk = "highest" };
+
+        await shop.PublishAsync(Guid.NewGuid(), new BankResultReported { PaymentId = id, Report = charge });
+
+        var read = await Eventually.ReadAsync(
+            () => shop.GetAsync($"decisions/{id}"), one => one["texts"]!["card"] is not null);
+        Assert.Equal("highest", $"{read["texts"]!["provider_risk"]}");
+    }
+
+    private Task<Decision> DecideAsync(PaymentAttempted report) =>
+        Get<FraudEngine>().DecideAsync(report, Arrival.Bus, default);
+
+    // Only the checkout knows the device. The shop lacks the card, and the provider the IP address and who signed in.
+    private PaymentAttempted Report(char by, int number = 1) =>
+        FraudFixture.Payment($"{by}{number}{_id}", _id, _id, _paidAt.AddSeconds(20 * number)) with
+        {
+            ReportedBy = by switch { 's' => "shop", 'p' => "provider", _ => null },
+            IsGuest = by == 'p',
+            OrderId = _id,
+            EmailHash = $"mail{_id}",
+            CardHash = by == 's' ? null : $"card{_id}",
+            Source = new Source { DeviceId = by == 'c' ? $"pc{_id}" : null, IpHash = by == 'p' ? null : $"ip{_id}" },
+            Succeeded = true,
+        };
+}
