@@ -182,7 +182,7 @@ internal static class Composition
         services.AddSingleton<EvidenceWriter>().AddSingleton<DisputeStore>().AddSingleton<DisputeAlertWriter>();
         services.AddSingleton<DecisionStore>();
         services.AddSingleton<FeatureReader>();
-        services.AddSingleton<FraudEngine>().AddSingleton<RedisFallback>();
+        services.AddSingleton<FraudEngine>().AddSingleton<RedisFallback>().AddSingleton<KnownFraudReader>();
         services.AddSingleton<VerificationReader>();
         services.AddSingleton<DecisionListReader>().AddSingleton<AssessedPaymentReader>();
         services.AddSingleton<ResultReader>().AddSingleton<StoppedPurchaseReader>();

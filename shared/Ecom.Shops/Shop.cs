@@ -29,6 +29,18 @@ public sealed class Shop(IOptions<ShopOptions> options)
     public DateOnly GetDay(DateTimeOffset instant) =>
         DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(instant, TimeZone).DateTime);
 
+    /// <summary>
+    /// Returns the minor units of the base currency for one minor unit of a currency, or null without a rate.
+    /// </summary>
+    public decimal? FindMinorRate(string currency, DateTimeOffset at)
+    {
+        var day = DateOnly.FromDateTime(at.UtcDateTime);
+        var scale = (decimal)Math.Pow(10, MinorDigits - (Currencies.MinorDigits(currency) ?? 2));
+        return currency == BaseCurrency ? 1 : scale * Description.Rates
+            .Where(one => one.Currency.Equals(currency, StringComparison.OrdinalIgnoreCase) && one.From <= day)
+            .MaxBy(one => one.From)?.Rate;
+    }
+
     /// <summary>Switches to new settings, which must already be validated.</summary>
     public void Update(ShopOptions description)
     {

@@ -14,16 +14,8 @@ internal sealed record ExchangeRate(string Currency, decimal MinorRate)
     /// <summary>Returns the shop's rate at a time, or null if there is none. A null currency is the shop's.</summary>
     public static ExchangeRate? Find(Shop shop, string? currency, DateTimeOffset at)
     {
-        if (currency is null || currency == shop.BaseCurrency)
-        {
-            return new(shop.BaseCurrency, 1);
-        }
-
-        var day = DateOnly.FromDateTime(at.UtcDateTime);
-        return shop.Description.Rates.Where(one => one.Currency == currency && one.From <= day).MaxBy(one => one.From)
-            is { } found
-            ? new(currency, found.Rate * GetScale(shop.BaseCurrency) / GetScale(currency))
-            : null;
+        currency ??= shop.BaseCurrency;
+        return shop.FindMinorRate(currency, at) is { } rate ? new(currency, rate) : null;
     }
 
     /// <summary>Returns all rates at a time, including that of the base currency.</summary>

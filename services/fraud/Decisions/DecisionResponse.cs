@@ -82,14 +82,14 @@ internal abstract record DecisionDetails
     public required bool Degraded { get; init; }
 
     /// <summary>
-    /// Why the decision is degraded, or null if it is not. With <c>redis_unavailable</c>, only lists and rules that
-    /// need no history were used. With <c>rebuilding</c>, the features may lack earlier events.
+    /// Why the decision is degraded, or null if it is not. With <c>redis_unavailable</c>, only lists, known frauds
+    /// and the payment were used. With <c>rebuilding</c>, the features may lack earlier events.
     /// </summary>
     public string? DegradedBecause { get; init; }
 
     /// <summary>
-    /// The request fields that had no effect: unknown fields, and values that contradict an earlier request for this
-    /// payment. Absent when a stored decision is looked up.
+    /// The request fields that had no effect: unknown and invalid ones, and values that contradict an earlier request
+    /// for this payment. Absent when a stored decision is looked up.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Ignored { get; init; }

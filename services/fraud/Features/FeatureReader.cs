@@ -19,6 +19,13 @@ internal sealed class FeatureReader(
     CurrentBaselines baselines,
     Shop shop)
 {
+    private static readonly HashSet<string> _fraudFeatures =
+    [
+        .. from identifier in new[] { "card", "customer", "mailbox", "email", "phone", "device", "address" }
+           from feature in new[] { "known_frauds", "fraud_age_days", "frauds_30d" }
+           select $"{identifier}_{feature}",
+    ];
+
     private readonly EventCounts _events = new(online.Set);
 
     /// <summary>Reads entities from the active generation in one round trip.</summary>
@@ -45,11 +52,13 @@ internal sealed class FeatureReader(
             payment,
             states);
 
-    /// <summary>Computes a payment's vector without Redis. Features of earlier events are missing, not zero.</summary>
-    public NamedVector CreateVectorWithoutHistory(ShopEvent payment, RingPlan? ring)
+    /// <summary>Computes a vector without Redis. Features of events other than frauds are missing, not zero.</summary>
+    public NamedVector CreateVectorWithoutHistory(
+        ShopEvent payment, Dictionary<EntityKey, EntityState> frauds, RingPlan? ring)
     {
-        var vector = CreateVector(payment, [], ring);
-        var values = vector.Select(one => PaymentVector.KnownWithoutHistory.Contains(one.Key) ? one.Value : null);
+        var vector = CreateVector(payment, [.. PaymentVector.GetEntities(payment).Select(key => frauds[key])], ring);
+        var values = vector.Select(one =>
+            PaymentVector.KnownWithoutHistory.Contains(one.Key) || _fraudFeatures.Contains(one.Key) ? one.Value : null);
         return new NamedVector(vector.Names, [.. values.Select(value => value ?? double.NaN)]);
     }
 }

@@ -112,13 +112,14 @@ internal sealed record FactSlots(double[] Numbers, string?[] Texts, ListLookup? 
 
     /// <summary>Returns whether a rule matches, or null if that depends on a history that is unavailable.</summary>
     public bool? Evaluate(CompiledRule rule) => Facts.WithoutHistory
-        ? rule.Matches(
-            ViewFor(rule),
-            name => PaymentVector.KnownWithoutHistory.Contains(name) || PaymentFacts.TextNames.Contains(name)
-                || PaymentField.IsFeature(name) || Counter.IsFeature(name))
+        ? rule.Matches(ViewFor(rule), GetKnown(Facts))
         : rule.Matches(ViewFor(rule));
 
     /// <summary>Returns the feature vector for a rule. A rule with measures has its own slot layout.</summary>
     public FeatureVector ViewFor(CompiledRule rule) =>
         rule.Schema == RuleSchema.Language.Schema ? View : RuleSchema.ToSlots(Facts, rule.Schema).View;
+
+    private static Func<string, bool> GetKnown(PaymentFacts facts) => name =>
+        PaymentVector.KnownWithoutHistory.Contains(name) || PaymentFacts.TextNames.Contains(name)
+        || PaymentField.IsFeature(name) || Counter.IsFeature(name) || facts.Vector.GetValueOrDefault(name) is not null;
 }

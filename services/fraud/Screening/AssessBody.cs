@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Shops;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Privacy;
 
@@ -6,12 +7,15 @@ namespace Ecom.Fraud.Screening;
 
 /// <summary>The parsed body of <c>POST /v1/assess</c>. Fields may also use the ingestion service's names.</summary>
 /// <remarks>
-/// Unknown fields are reported, because a misspelt field would silently disable rules. If a field is sent under several
-/// names, this service's name takes precedence.
+/// A payment always gets its decision, so an unusable optional field is left out. It is reported like an unknown one,
+/// because either would silently disable rules. If a field has several names, this service's name takes precedence.
 /// </remarks>
-internal sealed record AssessBody
+internal sealed class AssessBody
 {
     private const string Goods = "goods";
+    private const string UnknownField = "Unknown field.";
+
+    private static readonly string[] _required = ["paymentId", "amount", "currency"];
 
     private static readonly JsonFieldReader _fields = new(
         typeof(AssessRequest), ("userId", "customerId"), ("merchantId", "terminalId"), ("timestamp", "attemptedAt"));
@@ -25,63 +29,137 @@ internal sealed record AssessBody
         "billingAddress", "shippingAddress", "ip",
     ];
 
-    /// <summary>The request, or null if a field could not be parsed.</summary>
-    public AssessRequest? Request { get; private init; }
+    private readonly OrderedDictionary<string, string> _ignored = [];
+    private readonly Dictionary<string, string> _sentNames = [];
+    private readonly JsonSerializerOptions _json;
+    private readonly Dictionary<string, JsonElement> _known;
+    private readonly JsonElement? _ownFields;
 
-    /// <summary>The names of the ignored fields, as they were sent.</summary>
-    public required IReadOnlyList<string> Ignored { get; init; }
+    private AssessBody(JsonElement body, JsonSerializerOptions json)
+    {
+        _json = json;
+        _known = _fields.Read(body, name => _ignored.TryAdd(name, UnknownField), IsPlaceholder, _sentNames);
+        _ownFields = _known.Remove("fields", out var own) ? own : null;
+        if (_known.TryGetValue(Goods, out var goods) && goods.ValueKind == JsonValueKind.Array)
+        {
+            _known[Goods] = JsonSerializer.SerializeToElement(ReadGoods(goods), json);
+        }
 
-    /// <summary>The parse errors by field. Empty if there are none.</summary>
-    public Dictionary<string, string[]> Problems { get; private init; } = [];
+        // Cloudflare gives visitors from Tor this code in place of a country.
+        if (_known.TryGetValue("ipCountry", out var country) && country.GetRawText() is "\"T1\"" or "\"t1\"")
+        {
+            _known.TryAdd("ipIsProxy", JsonSerializer.SerializeToElement(true));
+        }
+
+        Request = Deserialize();
+    }
+
+    /// <summary>The request, without the fields that cannot be used.</summary>
+    public AssessRequest Request { get; private set; }
+
+    /// <summary>Why each ignored field was ignored, by the name under which it was sent.</summary>
+    public IReadOnlyDictionary<string, string> Ignored => _ignored;
+
+    /// <summary>The errors that prevent a decision, by field. Empty if there are none.</summary>
+    public Dictionary<string, string[]> Problems { get; } = [];
 
     /// <summary>Parses a JSON object.</summary>
-    public static AssessBody Parse(JsonElement body, JsonSerializerOptions json)
+    public static AssessBody Parse(JsonElement body, JsonSerializerOptions json) => new(body, json);
+
+    /// <summary>Leaves out invalid optional fields, and converts the amount at the shop's rate if needed.</summary>
+    public void Validate(Shop shop, PersonalData personal, DateTimeOffset now)
     {
-        var ignored = new List<string>();
-        var known = _fields.Read(body, ignored.Add, IsPlaceholder);
-        if (known.TryGetValue(Goods, out var goods) && goods.ValueKind == JsonValueKind.Array)
+        var invalid = Request.Validate(personal, now);
+        foreach (var (name, problems) in invalid)
         {
-            known[Goods] = NormalizeGoods(goods, ignored, json);
+            Reject(name, problems[0]);
         }
 
-        // The shop's fields are read separately, because an invalid one must not fail the request.
-        var hasFields = known.Remove("fields", out var fields);
-        try
+        Request = invalid.Count > 0 ? Deserialize() : Request;
+        if (Request is not { BaseAmount: null, Currency: { } currency })
         {
-            var request = JsonSerializer.SerializeToElement(known, json).Deserialize<AssessRequest>(json);
-            request = hasFields ? request! with { Fields = fields } : request;
-            return new AssessBody { Request = request, Ignored = ignored };
+            return;
         }
-        catch (JsonException error)
+
+        if ((Request.Amount == 0 ? 0 : shop.FindMinorRate(currency, Request.AttemptedAt ?? now)) is { } rate)
         {
-            // An error at "$.goods[0].quantity" is reported for the goods field.
-            var name = error.Path?.Split('.', '[') is [_, var field, ..] ? field : "$";
-            return new AssessBody
-            {
-                Ignored = ignored,
-                Problems = new() { [name] = [GetTypeError(_fields.GetFieldType(name))] },
-            };
+            Request = Request with { BaseAmount = long.CreateSaturating(decimal.Round((Request.Amount ?? 0) * rate)) };
+        }
+        else
+        {
+            Problems["baseAmount"] =
+                [$"Send the amount in {shop.BaseCurrency}, or add a rate for {currency} to the shop's settings."];
         }
     }
 
-    private static JsonElement NormalizeGoods(JsonElement goods, List<string> ignored, JsonSerializerOptions json)
+    private void Reject(string name, string problem)
     {
-        var unknown = new HashSet<string>();
-        object[] products =
-        [
-            .. goods.EnumerateArray().Select(object (product) => product.ValueKind == JsonValueKind.Object
-                ? _productFields.Read(product, name => unknown.Add($"{Goods}[].{name}"))
-                : product),
-        ];
-        ignored.AddRange(unknown);
-        return JsonSerializer.SerializeToElement(products, json);
+        _known.Remove(name);
+        if (_required.Contains(name))
+        {
+            Problems.TryAdd(name, [problem]);
+        }
+        else
+        {
+            _ignored.TryAdd(_sentNames.GetValueOrDefault(name, name), problem);
+        }
+    }
+
+    private AssessRequest Deserialize()
+    {
+        if (TryConvert(_known, typeof(AssessRequest)) is not AssessRequest request)
+        {
+            foreach (var (name, value) in _known.ToArray())
+            {
+                if (_fields.GetFieldType(name) is { } type && TryConvert(value, type) is null)
+                {
+                    Reject(name, GetTypeError(type));
+                }
+            }
+
+            request = JsonSerializer.SerializeToElement(_known, _json).Deserialize<AssessRequest>(_json)!;
+        }
+
+        return request with { Fields = _ownFields };
+    }
+
+    private List<AssessedProduct> ReadGoods(JsonElement goods)
+    {
+        var products = new List<AssessedProduct>();
+        foreach (var (index, line) in goods.EnumerateArray().Index())
+        {
+            var fields = line.ValueKind == JsonValueKind.Object && index < AssessedProduct.MaxCount
+                ? _productFields.Read(line, name => _ignored.TryAdd($"{Goods}[].{name}", UnknownField))
+                : [];
+            if (TryConvert(fields, typeof(AssessedProduct)) is AssessedProduct { IsRight: true } product)
+            {
+                products.Add(product);
+            }
+            else
+            {
+                _ignored.TryAdd($"{Goods}[{index}]", AssessedProduct.Requirement);
+            }
+        }
+
+        return products;
+    }
+
+    private object? TryConvert<T>(T value, Type type)
+    {
+        try
+        {
+            return JsonSerializer.SerializeToElement(value, _json).Deserialize(type, _json);
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
+        {
+            return null;
+        }
     }
 
     private static bool IsPlaceholder(string name, JsonElement value)
     {
         try
         {
-            // The first release accepted any value here, so an invalid one is ignored, not rejected.
             switch (value.ValueKind == JsonValueKind.Null ? null : name)
             {
                 case "emailDomain":
@@ -89,8 +167,6 @@ internal sealed record AssessBody
                 case "phone":
                     return value.ValueKind is not (JsonValueKind.String or JsonValueKind.Number)
                         || value.ToString().Any(char.IsControl);
-                case "ipIsProxy" or "emailIsDisposable":
-                    return value.ValueKind is not (JsonValueKind.True or JsonValueKind.False);
             }
 
             return _identifying.Contains(name) && GetText(value) is { Length: <= CleanText.MaxIdLength } text
@@ -121,5 +197,6 @@ internal sealed record AssessBody
         : type == typeof(bool?) ? "Must be true or false."
         : type == typeof(DateTimeOffset?) ? "Must be an instant, such as 2026-05-18T09:30:00Z."
         : type == typeof(IReadOnlyList<AssessedProduct>) ? AssessedProduct.Requirement
+        : type == typeof(IReadOnlyList<string>) ? "Must be a list of texts."
         : "Must be a text without control characters.";
 }

@@ -24,10 +24,14 @@ internal sealed record AssessRequest
 {
     // The same limit as in ingestion. A larger amount is assumed to be an error.
     private const long MaxAmount = 10_000_000_000_000;
+    private const int MaxOtherIds = 10;
 
     /// <summary>Required. The shop's payment id, 1–100 characters. Repeating an id returns the same decision.</summary>
     [Required]
     public string? PaymentId { get; init => field = CleanText.Clean(value); }
+
+    /// <summary>Up to 10 ids that other systems have for this very attempt, such as a charge id.</summary>
+    public IReadOnlyList<string>? OtherIds { get; init; }
 
     /// <summary>The shop's id of the order that is being paid.</summary>
     public string? OrderId { get; init => field = CleanText.Clean(value); }
@@ -39,7 +43,7 @@ internal sealed record AssessRequest
     public string? AnonymousId { get; init => field = CleanText.Clean(value); }
 
     /// <summary>
-    /// Required. The amount in minor units of <see cref="Currency"/> (such as cents), greater than 0.
+    /// Required. The amount in minor units of <see cref="Currency"/> (such as cents), or 0 to check a card.
     /// </summary>
     [Required]
     public long? Amount { get; init; }
@@ -49,8 +53,7 @@ internal sealed record AssessRequest
     public string? Currency { get; init => field = CleanText.Clean(value)?.ToUpperInvariant(); }
 
     /// <summary>
-    /// The amount in minor units of the shop's base currency. Required if <see cref="Currency"/> is a different
-    /// currency.
+    /// The amount in minor units of the shop's base currency. By default, the shop's exchange rates give it.
     /// </summary>
     public long? BaseAmount { get; init; }
 
@@ -145,6 +148,18 @@ internal sealed record AssessRequest
     /// <summary>The 3-D Secure result: authenticated, attempted, failed, unavailable, or the letter code.</summary>
     public string? ThreeDsResult { get; init => field = CleanText.Clean(value); }
 
+    /// <summary>The payment provider's own rating: normal, elevated or highest.</summary>
+    public string? ProviderRisk { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
+
+    /// <summary>Why the bank declined the payment, such as stolen_card.</summary>
+    public string? DeclineCode { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
+
+    /// <summary>The payment method, such as card or paypal.</summary>
+    public string? PaymentMethod { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
+
+    /// <summary>The wallet that holds the card, such as apple_pay.</summary>
+    public string? Wallet { get; init => field = CleanText.Clean(value)?.ToLowerInvariant(); }
+
     /// <summary>The products being paid for, at most 500.</summary>
     public IReadOnlyList<AssessedProduct>? Goods { get; init; }
 
@@ -161,22 +176,25 @@ internal sealed record AssessRequest
     public DateTimeOffset? AttemptedAt { get; init; }
 
     /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
-    public Dictionary<string, string[]> Validate(string baseCurrency, PersonalData personal, DateTimeOffset now)
+    public Dictionary<string, string[]> Validate(PersonalData personal, DateTimeOffset now)
     {
         var problems = new Dictionary<string, string[]>();
         Check("paymentId", PaymentId is not null, "Required.");
         CheckLengths(problems);
         CheckCardAndGoods(problems);
-        Check("amount", Amount is > 0 and <= MaxAmount, "Required: minor units of the currency, above 0.");
+        Check("amount", Amount is >= 0 and <= MaxAmount, "Required: minor units of the currency, 0 or more.");
         Check(
             "currency",
             Currency is not null && Currencies.MinorDigits(Currency) is not null,
             "Required: an ISO 4217 code in use.");
-        Check("baseAmount", BaseAmount is null or (> 0 and <= MaxAmount), "Must be above 0.");
         Check(
             "baseAmount",
-            BaseAmount is not null || Currency == baseCurrency,
-            $"Required unless the currency is {baseCurrency}: this service has no exchange rates.");
+            BaseAmount is null || (BaseAmount is >= 0 and <= MaxAmount && (BaseAmount == 0) == (Amount == 0)),
+            "Must be above 0, or 0 if the amount is.");
+        Check(
+            "otherIds",
+            OtherIds is null || (OtherIds.Count <= MaxOtherIds && OtherIds.All(IsId)),
+            $"Must be at most {MaxOtherIds} ids of 1 to {CleanText.MaxIdLength} characters.");
         CheckCountriesAndHashes(problems);
         Check(
             "cardNumber",
@@ -214,17 +232,12 @@ internal sealed record AssessRequest
         var email = personal.Email(Email);
         var named = personal.CardNumber(CardNumber) ?? personal.Card(CardFingerprint);
         var card = CardHash ?? named?.Hash;
-        var amount = new Money
-        {
-            Amount = Amount!.Value,
-            Currency = Currency!,
-            BaseAmount = BaseAmount ?? Amount.Value,
-            BaseCurrency = baseCurrency,
-        };
+        var amount = GetAmount(baseCurrency);
         return new PaymentAttempted
         {
             EventId = Guid.Empty,
             PaymentId = PaymentId!,
+            OtherIds = OtherIds is [_, ..] ? [.. OtherIds.Select(id => CleanText.Clean(id)!).Distinct()] : null,
             OrderId = OrderId,
             CustomerId = CustomerId,
             AnonymousId = AnonymousId,
@@ -250,6 +263,10 @@ internal sealed record AssessRequest
             AddressCheck = PaymentChecks.Address(AvsResult),
             CodeCheck = PaymentChecks.Code(CvcResult),
             Authentication = PaymentChecks.Authentication(ThreeDsResult),
+            ProviderRisk = PaymentChecks.ProviderRisk(ProviderRisk),
+            DeclineCode = DeclineCode,
+            Method = PaymentMethod,
+            Wallet = Wallet,
             Goods = Goods is { Count: > 0 } ? [.. Goods.Select(product => product.ToLine(amount))] : [],
             GiftCards = Goods is null ? null : SumGiftCards(Goods, amount),
             Succeeded = Succeeded,
@@ -259,6 +276,17 @@ internal sealed record AssessRequest
             PartitionKey = CustomerId ?? card ?? PaymentId!,
         };
     }
+
+    private static bool IsId(string? text) =>
+        CleanText.Clean(text) is { Length: <= CleanText.MaxIdLength } id && !Placeholders.Contains(id);
+
+    private Money GetAmount(string baseCurrency) => new()
+    {
+        Amount = Amount!.Value,
+        Currency = Currency!,
+        BaseAmount = BaseAmount ?? Amount.Value,
+        BaseCurrency = baseCurrency,
+    };
 
     private Source CreateSource(HashedValue? ip, string? foundCountry) => new()
     {
@@ -287,6 +315,7 @@ internal sealed record AssessRequest
             ("cardFunding", CardFunding, PaymentChecks.Funding(CardFunding), "credit, debit or prepaid"),
             ("avsResult", AvsResult, PaymentChecks.Address(AvsResult), "match, partial, mismatch or unchecked"),
             ("cvcResult", CvcResult, PaymentChecks.Code(CvcResult), "match, mismatch or unchecked"),
+            ("providerRisk", ProviderRisk, PaymentChecks.ProviderRisk(ProviderRisk), "normal, elevated or highest"),
             ("threeDsResult", ThreeDsResult, PaymentChecks.Authentication(ThreeDsResult),
                 "authenticated, attempted, failed or unavailable"),
         ];
@@ -337,7 +366,8 @@ internal sealed record AssessRequest
         [
             ("paymentId", PaymentId), ("orderId", OrderId), ("customerId", CustomerId), ("anonymousId", AnonymousId),
             ("deviceId", DeviceId), ("sessionId", SessionId), ("cardFingerprint", CardFingerprint),
-            ("cardScheme", CardScheme), ("terminalId", TerminalId),
+            ("cardScheme", CardScheme), ("terminalId", TerminalId), ("declineCode", DeclineCode),
+            ("paymentMethod", PaymentMethod), ("wallet", Wallet),
         ];
         foreach (var (field, _) in ids.Where(one => one.Id?.Length > CleanText.MaxIdLength))
         {

@@ -17,14 +17,14 @@ internal sealed record AssessedProduct
     /// <summary>The validation message for invalid goods.</summary>
     public static string Requirement =>
         $"At most {MaxCount}, each with productId, a quantity above 0 and a unitPrice that is "
-        + "not negative: whole numbers, the price in minor units.";
+        + "a whole number of minor units, and not negative.";
 
     /// <summary>Required. The product id, 1–100 characters.</summary>
     [Required]
     public string? ProductId { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The number of units. The default is 1.</summary>
-    public int Quantity { get; init; } = 1;
+    /// <summary>The number of units, or a weight such as 0.5. The default is 1.</summary>
+    public decimal Quantity { get; init; } = 1;
 
     /// <summary>
     /// The price of one unit, in minor units of the payment's currency. Use 0 if it is free or unknown.
@@ -38,16 +38,22 @@ internal sealed record AssessedProduct
     public bool IsRight => ProductId is { Length: <= CleanText.MaxIdLength } && Quantity is > 0 and <= MaxQuantity
         && UnitPrice is >= 0 and <= MaxPrice;
 
-    /// <summary>Converts the product to an order line.</summary>
+    /// <summary>Converts the product to an order line. A fractional quantity counts as one piece.</summary>
     /// <param name="total">The payment's amount, which provides the exchange rate.</param>
-    public OrderLine ToLine(Money total) => new()
+    public OrderLine ToLine(Money total)
     {
-        ProductId = ProductId!,
-        Quantity = Quantity,
-        UnitPrice = total with
+        var (pieces, price) = decimal.IsInteger(Quantity) ? (Quantity, UnitPrice) : (1, Quantity * UnitPrice);
+        var rate = total.Amount == 0 ? 0 : (decimal)total.BaseAmount / total.Amount;
+        price = Math.Min(decimal.Round(price), MaxPrice);
+        return new OrderLine
         {
-            Amount = UnitPrice,
-            BaseAmount = (long)decimal.Round((decimal)UnitPrice * total.BaseAmount / total.Amount),
-        },
-    };
+            ProductId = ProductId!,
+            Quantity = (int)pieces,
+            UnitPrice = total with
+            {
+                Amount = (long)price,
+                BaseAmount = (long)Math.Min(decimal.Round(price * rate), MaxPrice),
+            },
+        };
+    }
 }

@@ -26,10 +26,10 @@ internal static class AssessmentWarmUp
              "ip": "192.0.2.1", "email": "{{id}}@example.com", "amount": 100, "currency": "{{currency}}"}
             """);
 
-        var request = AssessBody.Parse(body, json).Request!;
-        _ = request.Validate(currency, personal, now);
+        var parsed = AssessBody.Parse(body, json);
+        parsed.Validate(services.GetRequiredService<Shop>(), personal, now);
         var decision = await services.GetRequiredService<FraudEngine>()
-            .PreviewAsync(request.ToPayment(currency, personal, now), cancellation);
+            .PreviewAsync(parsed.Request.ToPayment(currency, personal, now), cancellation);
         await JsonSerializer.SerializeAsync(Stream.Null, DecisionResponse.From(decision), json, cancellation);
     }
 }

@@ -144,9 +144,10 @@ internal sealed class FraudEngine
         if (!await _fallback.TryRunAsync(
             round, async () => (states, isIntact) = await _features.ReadAsync(all, cancellation)))
         {
+            var frauds = await _fallback.ReadStatesAsync(all, cancellation);
             foreach (var pending in round)
             {
-                var vector = _features.CreateVectorWithoutHistory(pending.Event, pending.Ring);
+                var vector = _features.CreateVectorWithoutHistory(pending.Event, frauds, pending.Ring);
                 pending.Decide(Evaluate(pending, vector, isDegraded: true, withoutHistory: true));
             }
 

@@ -30,8 +30,12 @@ internal sealed class JsonFieldReader
     /// <param name="sent">The JSON object.</param>
     /// <param name="ignored">Receives the names of ignored fields.</param>
     /// <param name="isPlaceholder">Returns whether a value is only a placeholder for a missing value.</param>
+    /// <param name="sentNames">Receives the name under which each field was sent, if it is another one.</param>
     public Dictionary<string, JsonElement> Read(
-        JsonElement sent, Action<string> ignored, Func<string, JsonElement, bool>? isPlaceholder = null)
+        JsonElement sent,
+        Action<string> ignored,
+        Func<string, JsonElement, bool>? isPlaceholder = null,
+        Dictionary<string, string>? sentNames = null)
     {
         var known = new Dictionary<string, JsonElement>();
         foreach (var field in sent.EnumerateObject().OrderByDescending(field => IsCanonical(field.Name)))
@@ -45,6 +49,10 @@ internal sealed class JsonFieldReader
             else if (field.Value.ValueKind != JsonValueKind.Null)
             {
                 known[name] = Value(_types[name], field.Value);
+                if (!field.NameEquals(name))
+                {
+                    sentNames?[name] = field.Name;
+                }
             }
         }
 

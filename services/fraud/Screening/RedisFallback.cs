@@ -1,3 +1,4 @@
+using Ecom.Features;
 using Ecom.Fraud.Decisions;
 using Ecom.Storage.Redis;
 using Microsoft.Extensions.Options;
@@ -8,7 +9,8 @@ namespace Ecom.Fraud.Screening;
 /// Decides which payments go on without Redis. A checkout cannot wait, but a message can be retried until it gets a
 /// complete decision.
 /// </summary>
-internal sealed class RedisFallback(RedisCircuitBreaker circuit, IOptions<FraudOptions> options)
+internal sealed class RedisFallback(
+    RedisCircuitBreaker circuit, KnownFraudReader frauds, IOptions<FraudOptions> options)
 {
     /// <summary>Lets a payment that needs Redis wait out a short outage before it takes any lock.</summary>
     public Task WaitIfRequiredAsync(PendingPayment pending, CancellationToken cancellation) =>
@@ -26,6 +28,10 @@ internal sealed class RedisFallback(RedisCircuitBreaker circuit, IOptions<FraudO
         await operation();
         return true;
     }
+
+    /// <summary>Reads the part of the entities' history that PostgreSQL has too, which is their known frauds.</summary>
+    public Task<Dictionary<EntityKey, EntityState>> ReadStatesAsync(EntityKey[] keys, CancellationToken cancellation) =>
+        frauds.ReadAsync(keys, cancellation);
 
     private bool RequiresRedis(PendingPayment pending) => pending.Arrival == Arrival.Bus || options.Value.RequireRedis;
 }

@@ -23,7 +23,7 @@ internal static class ScreeningEndpoints
     {
         app.MapPost("/v1/assess", Assess)
             .WithName(nameof(Assess))
-            .WithParameter("strict", "Whether to reject unknown fields instead of listing them in `ignored`.")
+            .WithParameter("strict", "Whether to reject the unknown and invalid fields that `ignored` would list.")
             .WithSummary("Assesses the fraud risk of a payment.")
             .WithDescription("A retry returns the same decision. A repeat with new results from the bank revises it.")
             .WithBodyLimit(MaxBodyBytes)
@@ -64,15 +64,15 @@ internal static class ScreeningEndpoints
         }
 
         var body = AssessBody.Parse(sent, json.Value.SerializerOptions);
-        var ignored = body.Ignored.Select(field => (Path: field, Problem: "Unknown field.")).ToList();
-        var fields = PaymentFields.Read(
-            body.Request?.Fields ?? default, personal, (path, problem) => ignored.Add((path, problem)));
-        ignored.AddRange(fields is null ? [] : counters.Current.FindUnusable(fields));
-        ignored.AddRange(body.Request?.HasInvalidPhone(lookups) == true ? [("phone", "Not a phone number.")] : []);
-        Telemetry.IgnoredFields.Add(ignored.Count, new KeyValuePair<string, object?>("ecom.refused", strict));
         var now = clock.GetUtcNow();
-        var baseCurrency = shop.BaseCurrency;
-        var problems = body.Request?.Validate(baseCurrency, personal, now) ?? body.Problems;
+        body.Validate(shop, personal, now);
+        var (request, problems) = (body.Request, body.Problems);
+        var ignored = body.Ignored.Select(field => (Path: field.Key, Problem: field.Value)).ToList();
+        var fields = PaymentFields.Read(
+            request.Fields ?? default, personal, (path, problem) => ignored.Add((path, problem)));
+        ignored.AddRange(fields is null ? [] : counters.Current.FindUnusable(fields));
+        ignored.AddRange(request.HasInvalidPhone(lookups) ? [("phone", "Not a phone number.")] : []);
+        Telemetry.IgnoredFields.Add(ignored.Count, new KeyValuePair<string, object?>("ecom.refused", strict));
         foreach (var (field, problem) in strict ? ignored : [])
         {
             problems.TryAdd(field, [problem]);
@@ -83,8 +83,7 @@ internal static class ScreeningEndpoints
             return TypedResults.ValidationProblem(problems);
         }
 
-        var request = body.Request!;
-        var payment = request.ToPayment(baseCurrency, personal, now, lookups) with { Fields = fields };
+        var payment = request.ToPayment(shop.BaseCurrency, personal, now, lookups) with { Fields = fields };
         var (canStepUp, result) = (request.CanStepUp == true, BankResult.From(payment));
         var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation, canStepUp);
         var isRetry = decision is { Arrival: Arrival.Request, Revisions: [var first, ..] } && first.Result == result;

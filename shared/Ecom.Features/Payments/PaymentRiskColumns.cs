@@ -67,7 +67,7 @@ public static partial class PaymentRisk
             Ratio(context.Amount * context.Read(all), context.Read(allAmount), double.NaN));
         var (year, day) = (PaidIn("365d"), PaidIn("1d"));
         yield return ForCustomer("amount_over_customer_habit", (in context) =>
-            context.Amount / UsualAmount(year(context), day(context)));
+            Ratio(context.Amount, UsualAmount(year(context), day(context)), double.NaN));
         yield return ForCustomer("amount_over_customer_mean_30d", (in context) =>
             Ratio(context.Amount * context.Read(month), context.Read(monthAmount), double.NaN));
         yield return ForCustomer("amount_over_customer_mean_before_14d", (in context) => Ratio(

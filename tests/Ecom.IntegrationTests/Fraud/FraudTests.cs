@@ -279,7 +279,7 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     public async Task An_invalid_request_is_explained()
     {
         var response = await _client.PostAsJsonAsync(
-            "/v1/assess", new { amount = -1, currency = "USD", ip = "nowhere", cardHash = "4111" });
+            "/v1/assess?strict=true", new { amount = -1, currency = "USD", ip = "nowhere", cardHash = "4111" });
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         var errors = (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("errors");

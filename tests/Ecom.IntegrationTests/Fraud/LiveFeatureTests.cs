@@ -286,7 +286,7 @@ public sealed class LiveFeatureTests(FraudFixture fixture) : IClassFixture<Fraud
     [InlineData("""{"paymentId":"bad","amount":5,"currency":"pounds"}""", "currency")]
     [InlineData("""{"paymentId":"bad","amount":5,"baseAmount":5,"currency":"QQQ"}""", "currency")]
     [InlineData("""{"paymentId":"  ","amount":5,"currency":"GBP"}""", "paymentId")]
-    [InlineData("""{"paymentId":"bad","amount":5,"currency":"GBP","ipNetworkHash":"10.0.0"}""", "ipNetworkHash")]
+    [InlineData("""{"paymentId":"bad","currency":"GBP"}""", "amount")]
     public async Task An_invalid_payment_is_rejected_and_not_stored(string body, string field)
     {
         using var content = new StringContent(body, System.Text.Encoding.UTF8, "application/json");

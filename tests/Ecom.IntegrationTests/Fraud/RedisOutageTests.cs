@@ -108,6 +108,43 @@ public sealed class RedisOutageTests(Backends backends) : IClassFixture<Backends
     }
 
     [Fact]
+    public async Task Known_frauds_still_stop_payments_unless_their_label_was_corrected()
+    {
+        await StartAsync();
+        (string Field, string Value, string Rule)[] identifiers =
+        [
+            ("cardFingerprint", "taken", "card"), ("customerId", "thief", "customer"), ("deviceId", "laptop", "device"),
+            ("email", "thief@example.com", "mailbox"), ("phone", "+44 20 7946 0123", "phone"),
+            ("shippingAddress", "1 High Street, York YO1 7HH", "address"),
+        ];
+        await PayAsync("fraud", identifiers);
+        await StopRedisAsync();
+        await PostAsync("/v1/labels", new { paymentId = "fraud", fraud = true });
+
+        await Assert.AllAsync(identifiers, async identifier =>
+        {
+            var next = await PayAsync(identifier.Rule, identifier);
+            Assert.Equal(("Review", "redis_unavailable"), ((string?)next["decision"], GetCause(next)));
+            Assert.Contains($"{identifier.Rule}_fraud_history", GetReasons(next));
+            Assert.Equal(1, (int)next["features"]![$"{identifier.Rule}_known_frauds"]!);
+        });
+        Assert.Equal("Allow", (string?)(await AssessAsync("stranger"))["decision"]);
+        Assert.All((await Get<VerificationReader>().VerifyAsync("", 9, default)).Items, one => Assert.True(one.Same));
+
+        await PostAsync("/v1/labels", new { paymentId = "fraud", fraud = false, reason = "A mistake" });
+        Assert.Equal("Allow", (string?)(await PayAsync("cleared", identifiers))["decision"]);
+
+        Task<JsonNode> PayAsync(string id, params (string Field, string Value, string Rule)[] fields) => PostAsync(
+            "/v1/assess",
+            new Dictionary<string, object>(fields.ToDictionary(one => one.Field, object (one) => one.Value))
+            {
+                ["paymentId"] = id,
+                ["amount"] = 9_000,
+                ["currency"] = "GBP",
+            });
+    }
+
+    [Fact]
     public async Task A_shop_can_choose_503_instead()
     {
         await StartAsync(("RequireRedis", "true"));
@@ -162,7 +199,7 @@ public sealed class RedisOutageTests(Backends backends) : IClassFixture<Backends
         using var response = await _client.PostAsJsonAsync(path, body);
         var text = await response.Content.ReadAsStringAsync();
         Assert.True(response.IsSuccessStatusCode, text);
-        return JsonNode.Parse(text)!;
+        return JsonNode.Parse(text is "" ? "{}" : text)!;
     }
 
     private T Get<T>()

@@ -33,8 +33,8 @@ public sealed class AssessBodyTests
     {
         var body = Read("""{"card_fingerprint":"b","cardFingerprint":"a","cardd_country":"GB","context":{"ip":"x"}}""");
 
-        Assert.Equal("a", body.Request!.CardFingerprint);
-        Assert.Equal(["card_fingerprint", "cardd_country", "context"], body.Ignored);
+        Assert.Equal("a", body.Request.CardFingerprint);
+        Assert.Equal(["card_fingerprint", "cardd_country", "context"], body.Ignored.Keys);
     }
 
     [Fact]
@@ -45,8 +45,8 @@ public sealed class AssessBodyTests
              "billingAddress":"{{ street }}","shippingAddress":"1 Null Street"}
             """);
 
-        Assert.Equal(["customerId", "deviceId", "cardFingerprint", "billingAddress"], body.Ignored);
-        Assert.Null(body.Request!.CustomerId);
+        Assert.Equal(["customerId", "deviceId", "cardFingerprint", "billingAddress"], body.Ignored.Keys);
+        Assert.Null(body.Request.CustomerId);
         Assert.Equal("1 Null Street", body.Request.ShippingAddress);
     }
 
@@ -55,13 +55,13 @@ public sealed class AssessBodyTests
     {
         var body = Read("""{"customerId":0,"anonymousId":"guest","cardFingerprint":"**** 1111","ip":"127.0.0.1"}""");
 
-        Assert.Equal(["customerId", "anonymousId", "cardFingerprint", "ip"], body.Ignored);
+        Assert.Equal(["customerId", "anonymousId", "cardFingerprint", "ip"], body.Ignored.Keys);
     }
 
     [Fact]
     public void Numbers_are_ids_too()
     {
-        var request = Read("""{"paymentId":7,"customerId":17850.0,"goods":[{"productId":12}]}""").Request!;
+        var request = Read("""{"paymentId":7,"customerId":17850.0,"goods":[{"productId":12}]}""").Request;
 
         Assert.Equal(("7", "17850", "12"), (request.PaymentId, request.CustomerId, request.Goods![0].ProductId));
     }
@@ -75,29 +75,28 @@ public sealed class AssessBodyTests
 
         Assert.Equal(
             [("a", 500, true), ("b", 0, false)],
-            body.Request!.Goods!.Select(product => (product.ProductId, product.UnitPrice, product.GiftCard)));
-        Assert.Equal(["goods[].price"], body.Ignored);
+            body.Request.Goods!.Select(product => (product.ProductId, product.UnitPrice, product.GiftCard)));
+        Assert.Equal(["goods[].price"], body.Ignored.Keys);
     }
 
     [Fact]
     public void An_empty_field_does_not_override_an_alias_with_a_value() =>
-        Assert.Equal("b", Read("""{"cardFingerprint":null,"card_fingerprint":"b"}""").Request!.CardFingerprint);
+        Assert.Equal("b", Read("""{"cardFingerprint":null,"card_fingerprint":"b"}""").Request.CardFingerprint);
 
     [Theory]
     [InlineData("""{"amount":"much"}""", "amount", "Must be a whole number.")]
     [InlineData("""{"amount":45.5}""", "amount", "Must be a whole number.")]
     [InlineData("""{"succeeded":"yes"}""", "succeeded", "Must be true or false.")]
-    [InlineData("""{"attempted_at":"now"}""", "attemptedAt", "Must be an instant, such as 2026-05-18T09:30:00Z.")]
+    [InlineData("""{"attempted_at":"now"}""", "attempted_at", "Must be an instant, such as 2026-05-18T09:30:00Z.")]
     [InlineData("""{"deviceId":{}}""", "deviceId", "Must be a text without control characters.")]
     [InlineData("""{"deviceId":"a\u0000"}""", "deviceId", "Must be a text without control characters.")]
-    [InlineData("""{"goods":[{"productId":"a","quantity":"two"}]}""", "goods", "At most 500, each with productId, a "
-        + "quantity above 0 and a unitPrice that is not negative: whole numbers, the price in minor units.")]
+    [InlineData("""{"goods":[{"productId":"a","quantity":"two"}]}""", "goods[0]", "At most 500, each with productId, "
+        + "a quantity above 0 and a unitPrice that is a whole number of minor units, and not negative.")]
     public void A_field_that_cannot_be_read_is_named(string json, string field, string problem)
     {
         var body = Read(json);
 
-        Assert.Null(body.Request);
-        Assert.Equal([problem], body.Problems[field]);
+        Assert.Equal(problem, field == "amount" ? body.Problems[field][0] : body.Ignored[field]);
     }
 
     [Theory]
@@ -106,7 +105,7 @@ public sealed class AssessBodyTests
     [InlineData("""{"cardFingerprint":"4111-1111-1111-1111"}""")]
     public void A_card_has_the_same_hash_and_scheme_in_any_field(string json)
     {
-        var request = Read(json).Request! with { PaymentId = "p", Amount = 1, Currency = "GBP" };
+        var request = Read(json).Request with { PaymentId = "p", Amount = 1, Currency = "GBP" };
 
         var payment = request.ToPayment("GBP", _personal, DateTimeOffset.UnixEpoch);
 
@@ -122,12 +121,12 @@ public sealed class AssessBodyTests
     {
         var body = Read($$"""{"emailDomain":{{json}}}""");
 
-        Assert.Equal((domain, domain is null), (body.Request!.EmailDomain, body.Ignored.Contains("emailDomain")));
+        Assert.Equal((domain, domain is null), (body.Request.EmailDomain, body.Ignored.ContainsKey("emailDomain")));
     }
 
     [Fact]
     public void A_card_number_is_checked() => Assert.Contains(
-        "cardNumber", Read("""{"cardNumber":"4111"}""").Request!.Validate("GBP", _personal, DateTimeOffset.UnixEpoch));
+        "cardNumber", Read("""{"cardNumber":"4111"}""").Request.Validate(_personal, DateTimeOffset.UnixEpoch));
 
     private static AssessBody Read(string json) => AssessBody.Parse(JsonElement.Parse(json), _json);
 }

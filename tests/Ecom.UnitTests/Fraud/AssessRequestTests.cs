@@ -45,7 +45,7 @@ public sealed class AssessRequestTests
 
         property.SetValue(request, $" {property.GetValue(_clean)}\t");
 
-        Assert.Empty(request.Validate("GBP", _personal, _now));
+        Assert.Empty(request.Validate(_personal, _now));
         Assert.Equal(Normalize(_clean), Normalize(request));
     }
 
@@ -69,7 +69,7 @@ public sealed class AssessRequestTests
     [InlineData("ZZ")]
     [InlineData("XX")]
     [InlineData("Atlantis")]
-    public void A_country_that_does_not_exist_is_rejected(string country)
+    public void A_country_that_does_not_exist_is_invalid(string country)
     {
         var request = _clean with
         {
@@ -78,7 +78,7 @@ public sealed class AssessRequestTests
 
         Assert.Equal(
             ["billingCountry", "cardCountry", "ipCountry", "shippingCountry"],
-            request.Validate("GBP", _personal, _now).Keys.Order());
+            request.Validate(_personal, _now).Keys.Order());
     }
 
     [Fact]
@@ -86,7 +86,7 @@ public sealed class AssessRequestTests
     {
         var request = _clean with { Email = null, EmailDomain = "Example.COM" };
 
-        Assert.Empty(request.Validate("GBP", _personal, _now));
+        Assert.Empty(request.Validate(_personal, _now));
         Assert.Equal("example.com", request.ToPayment("GBP", _personal, _now).EmailDomain);
     }
 
@@ -95,7 +95,7 @@ public sealed class AssessRequestTests
     {
         var request = _clean with { PaymentId = " ", CustomerId = "" };
 
-        Assert.Equal(["paymentId"], request.Validate("GBP", _personal, _now).Keys);
+        Assert.Equal(["paymentId"], request.Validate(_personal, _now).Keys);
         Assert.Null(request.CustomerId);
     }
 

@@ -151,7 +151,7 @@ public sealed class LookupFileTests
         Assert.DoesNotMatch(@"ann\W|High|7700 9|203\.0|411111111", rejectedTwice);
         PaymentAttempted[] payments =
         [
-            AssessBody.Parse(JsonElement.Parse(fields), JsonSerializerOptions.Web).Request!
+            AssessBody.Parse(JsonElement.Parse(fields), JsonSerializerOptions.Web).Request
                 .ToPayment("GBP", personal, Read.Now, _lookups),
             Accept(json),
             Accept(rejectedTwice),
