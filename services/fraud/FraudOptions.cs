@@ -36,6 +36,12 @@ internal sealed class FraudOptions
     /// </summary>
     public bool RequireRedis { get; init; }
 
+    /// <summary>
+    /// Whether it takes two people to retire or roll back an active rule, and to list a value that can let payments
+    /// pass. The default is false.
+    /// </summary>
+    public bool RequireSecondPerson { get; init; }
+
     /// <summary>How long an assessment waits for Redis before it goes on without it. The default is 1 second.</summary>
     [Range(typeof(TimeSpan), "00:00:00.010", "00:01:00")]
     public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromSeconds(1);

@@ -28,6 +28,9 @@ public static class EcomClientExtensions
     /// <summary>The name of the HttpClient for customer data.</summary>
     public const string ProfileClient = "Ecom.Profiling";
 
+    /// <summary>The name of the HttpClient that assesses payments.</summary>
+    public const string PaymentClient = "Ecom.Fraud";
+
     private const string KeyHeader = "X-Api-Key";
 
     // DNS names are resolved again after this time, so that address changes are picked up.
@@ -35,7 +38,7 @@ public static class EcomClientExtensions
 
     /// <summary>
     /// Registers <see cref="RecommendationClient"/>, <see cref="IngestionClient"/>, <see cref="PlanningClient"/>,
-    /// <see cref="CustomerClient"/> and <see cref="PrivacyClient"/> as singletons.
+    /// <see cref="CustomerClient"/>, <see cref="FraudClient"/> and <see cref="PrivacyClient"/> as singletons.
     /// </summary>
     /// <param name="services">The storefront's services.</param>
     /// <param name="configure">Sets the addresses, the API key and any other options.</param>
@@ -80,6 +83,7 @@ public static class EcomClientExtensions
             services, PlannerClient, settings => settings.ForecastingAddress, http => new PlanningClient(http));
         AddTypedClient(
             services, ProfileClient, settings => settings.ProfilingAddress, http => new CustomerClient(http));
+        AddTypedClient(services, PaymentClient, settings => settings.FraudAddress, http => new FraudClient(http));
         services.AddSingleton(provider => new PrivacyClient(
             provider.GetRequiredService<IHttpClientFactory>().CreateClient(EventClient)));
         services.AddSingleton(provider => new IngestionClient(

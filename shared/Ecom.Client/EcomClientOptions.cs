@@ -19,9 +19,12 @@ public sealed class EcomClientOptions
     /// <summary>The address of the profiling service. Needed to read customer data.</summary>
     public Uri? ProfilingAddress { get; set; }
 
+    /// <summary>The address of the fraud service. Needed to assess payments.</summary>
+    public Uri? FraudAddress { get; set; }
+
     /// <summary>
     /// The API key. It needs the scope ingest for events and feedback, recommend for recommendations, view for
-    /// forecasts, planning for changes to plans, and customers for predictions.
+    /// forecasts, planning for changes to plans, customers for predictions, and assess for payments.
     /// </summary>
     [Required]
     public string ApiKey { get; set; } = "";
@@ -64,8 +67,8 @@ public sealed class EcomClientOptions
     public TimeSpan BreakDuration { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// The timeout, including retries, of feedback, explanation, planning and customer requests. The default is 10
-    /// seconds.
+    /// The timeout, including retries, of feedback, explanation, planning, customer and payment requests. The default
+    /// is 10 seconds.
     /// </summary>
     public TimeSpan BackgroundTimeout { get; set; } = TimeSpan.FromSeconds(10);
 

@@ -80,6 +80,7 @@ public static class ServiceDefaults
         var limit = app.Services.GetRequiredService<ClientRateLimiter>();
         app.Use(next => context => limit.EnforceAsync(context, next));
         app.UseAuthorization();
+        app.Use(ServiceKeys.EnforceAsync);
         app.UsePublicPort();
         app.UseMiddleware<QueryParameters>();
         app.Use(BodyLimits.EnforceAsync);

@@ -41,12 +41,12 @@ public sealed record Session
 
     public bool HasSameUser(Session other) => Email == other.Email && KeyHash.AsSpan().SequenceEqual(other.KeyHash);
 
-    /// <summary>Returns the user with their current rights. A key that is no longer accepted has none.</summary>
+    /// <summary>Returns the user with their current rights. An invalid key or that of a service has none.</summary>
     public ClaimsPrincipal ToPrincipal(ApiKeys keys)
     {
         var key = KeyHash is null ? null : keys.FindByHash(KeyHash);
         var name = Email ?? key?.Client ?? "";
-        var scopes = key?.Scopes ?? Hosting.Keys.Roles.GetScopes(Roles);
+        var scopes = key is { IsServiceKey: true } ? [] : key?.Scopes ?? Hosting.Keys.Roles.GetScopes(Roles);
         var identity = new ClaimsIdentity(
             [
                 new Claim(ClaimTypes.Name, name),

@@ -1,11 +1,16 @@
+using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
+using Microsoft.Extensions.Options;
 using Npgsql;
 
 namespace Ecom.Fraud.Lists;
 
 /// <summary>Serializes changes to rules and lists, and records each with its author.</summary>
-internal sealed class ChangeLogStore(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class ChangeLogStore(NpgsqlDataSource database, IOptions<FraudOptions> options, TimeProvider clock)
 {
+    /// <summary>Whether changes that weaken the screening take two people.</summary>
+    public bool RequiresSecondPerson => options.Value.RequireSecondPerson;
+
     /// <summary>Returns the position of the latest change, or 0 if there is none.</summary>
     public async Task<long> ReadNewestAsync(CancellationToken cancellation)
     {
@@ -43,6 +48,34 @@ internal sealed class ChangeLogStore(NpgsqlDataSource database, TimeProvider clo
         return result;
     }
 
+    /// <summary>Lets a rule change pass if a colleague has asked for it, or else records the request.</summary>
+    /// <remarks>A request lapses after a week, and with any other change to the rule.</remarks>
+    /// <returns>Null if the change may be made, or else what to tell the caller.</returns>
+    public async Task<string?> RequireSecondPersonAsync(
+        NpgsqlConnection connection,
+        (string Name, int? Version) rule,
+        (string Change, string By, DateTime At) audit,
+        CancellationToken cancellation)
+    {
+        const string Sql = """
+            select change = @request and version is not distinct from @Version and changed_by <> @By
+                and changed_at > @At - interval '7 days'
+            from rule_changes where subject = 'rule' and name = @Name
+            order by position desc limit 1
+            """;
+
+        var request = $"requested to be {audit.Change}";
+        if (!RequiresSecondPerson || await connection.ExecuteScalarAsync<bool>(
+            Sql, new { request, rule.Name, rule.Version, audit.By, audit.At }, cancellation))
+        {
+            return null;
+        }
+
+        await RecordAsync(connection, ("rule", rule.Name, rule.Version), (request, audit.By, audit.At), cancellation);
+        await connection.AuditAsync($"rule:{rule.Name}", null, new { rule.Version, State = request }, cancellation);
+        return "This change takes two people. Your request is recorded: ask a colleague to do the same within a week.";
+    }
+
     /// <summary>Records a change in the transaction that makes it.</summary>
     public static Task RecordAsync(
         NpgsqlConnection connection,
@@ -76,8 +109,8 @@ internal sealed record RuleChange
     public required int? Version { get; init; }
 
     /// <summary>
-    /// The change: drafted, shadowed, activated, retired or rolled back for rules; created, changed, added or removed
-    /// for lists.
+    /// The change: drafted, shadowed, activated, retired or rolled back for rules; created, changed, added, approved
+    /// or removed for lists. A change to a rule that waits for a second person starts with "requested to be".
     /// </summary>
     public required string Change { get; init; }
 

@@ -22,6 +22,9 @@ internal sealed record EntityList
 
     public required DateTimeOffset CreatedAt { get; init; }
 
+    /// <summary>The number of entries that have no effect until a second person approves them.</summary>
+    public long Pending { get; init; }
+
     /// <summary>The number of entries that have not expired.</summary>
     public required long Entries { get; init; }
 }
@@ -42,6 +45,9 @@ internal sealed record ListEntry
 
     /// <summary>The API client that added the entry.</summary>
     public required string Author { get; init; }
+
+    /// <summary>Who asked for the entry, while it waits for a second person. Null if it is in effect.</summary>
+    public string? RequestedBy { get; init; }
 
     public required DateTimeOffset AddedAt { get; init; }
 

@@ -30,6 +30,12 @@ internal static class ListEndpoints
             .Audited()
             .ProducesErrors(404)
             .WithSummary("Changes the action and description of a list.");
+        group.MapPost("/{name}/approve", ApproveListEntries)
+            .WithName(nameof(ApproveListEntries))
+            .Audited()
+            .ProducesErrors(404, 409)
+            .WithSummary("Approves the entries of a list that wait for a second person.")
+            .WithDescription("Entries wait only if Fraud:RequireSecondPerson is set. Nobody can approve their own.");
         group.MapPost("/{name}/clear", ClearList)
             .WithName(nameof(ClearList))
             .Audited()
@@ -93,6 +99,19 @@ internal static class ListEndpoints
 
         await lists.ClearAsync(name, ApiErrors.GetCallerName(user), cancellation);
         return TypedResults.NoContent();
+    }
+
+    private static async Task<Results<NoContent, ProblemHttpResult>> ApproveListEntries(
+        string name, ListStore lists, ClaimsPrincipal user, CancellationToken cancellation)
+    {
+        if (await lists.FindEntityAsync(name, cancellation) is null)
+        {
+            return NotFound();
+        }
+
+        return await lists.ApproveAsync(name, ApiErrors.GetCallerName(user), cancellation)
+            ? TypedResults.NoContent()
+            : ApiErrors.Conflict("You asked for these entries, so a colleague must approve them.");
     }
 
     private static ProblemHttpResult NotFound() => ApiErrors.NotFound("list", "/v1/lists");

@@ -1,4 +1,5 @@
 using Ecom.Fraud.Api;
+using Ecom.Fraud.Decisions;
 using Ecom.Hosting.Http;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
@@ -12,8 +13,36 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
     /// <summary>The maximum number of unexpired entries across all lists. Every replica holds them in memory.</summary>
     public const int MaxEntries = 200_000;
 
-    private const string EntryColumns = "position, list, value, reason, author, added_at, expires_at";
+    private const string EntryColumns = "position, list, value, reason, author, added_at, expires_at, requested_by";
     private const string SelectEntity = "select entity from lists where name = @name";
+
+    // An entry that has only the exact hash of one of these spellings is replaced.
+    private const string Replaced = "spellings is null and value = any(@replaced)";
+
+    private const string Known = $"""
+        select {EntryColumns} from list_entries where list = @list and (value = any(@values) or {Replaced})
+        """;
+
+    private const string Upsert = $"""
+        with replaced as (delete from list_entries where list = @list and {Replaced})
+        insert into list_entries (list, value, reason, author, added_at, expires_at, spellings, requested_by)
+        select @list, value, reason, @by, @now, expires_at, string_to_array(nullif(spellings, ''), ' '), @requester
+        from unnest(@values, @reasons, @expiries::timestamptz[], @spellings)
+            as entry (value, reason, expires_at, spellings)
+        on conflict (list, value) do update
+        set reason = excluded.reason,
+            author = excluded.author,
+            added_at = excluded.added_at,
+            expires_at = excluded.expires_at,
+            requested_by = case
+                when list_entries.requested_by is not null
+                    or list_entries.expires_at < coalesce(excluded.expires_at, 'infinity')
+                then excluded.requested_by end,
+            spellings = (
+                select array_agg(distinct hash)
+                from unnest(list_entries.spellings || excluded.spellings) as hash)
+        returning {EntryColumns}
+        """;
 
     public static SortFields<string> Sorts { get; } = new(
         ("addedAt", "added_at"), ("expiresAt", "expires_at"), ("value", "value"), ("author", "author"));
@@ -24,7 +53,8 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
         const string Sql = """
             select name, entity, action, description, author, created_at,
                 (select count(*) from list_entries
-                 where list = name and (expires_at is null or expires_at > @Now)) as entries
+                 where list = name and (expires_at is null or expires_at > @Now)) as entries,
+                (select count(requested_by) from list_entries where list = name) as pending
             from lists
             order by name
             """;
@@ -70,9 +100,19 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
         changes.RunAsync(
             async (connection, now) =>
             {
-                var before = await connection.QuerySingleAsync<ListSettings>(
-                    "select action, description from lists where name = @name", new { name }, cancellation);
+                var before = await ReadSettingsAsync(connection, name, cancellation);
                 await RecordAsync(connection, name, ("changed", by, now), before, settings, cancellation);
+                if (settings.Action != before.Action)
+                {
+                    await connection.ExecuteAsync(
+                        """
+                        update list_entries set requested_by = @requester
+                        where list = @name and requested_by is distinct from @requester
+                        """,
+                        new { name, requester = GetRequester(settings.Action, by) },
+                        cancellation);
+                }
+
                 return await connection.ExecuteAsync(
                     "update lists set action = @Action, description = @Description where name = @name",
                     new { name, Action = settings.Action?.ToString(), settings.Description },
@@ -89,28 +129,6 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
             {
                 const string Count = "select count(*) from list_entries where expires_at is null or expires_at > @now";
 
-                // An entry that has only the exact hash of one of these spellings is replaced.
-                const string Replaced = "spellings is null and value = any(@replaced)";
-                const string Known = $"""
-                    select {EntryColumns} from list_entries where list = @list and (value = any(@values) or {Replaced})
-                    """;
-                const string Sql = $"""
-                    with replaced as (delete from list_entries where list = @list and {Replaced})
-                    insert into list_entries (list, value, reason, author, added_at, expires_at, spellings)
-                    select @list, value, reason, @by, @now, expires_at, string_to_array(nullif(spellings, ''), ' ')
-                    from unnest(@values, @reasons, @expiries::timestamptz[], @spellings)
-                        as entry (value, reason, expires_at, spellings)
-                    on conflict (list, value) do update
-                    set reason = excluded.reason,
-                        author = excluded.author,
-                        added_at = excluded.added_at,
-                        expires_at = excluded.expires_at,
-                        spellings = (
-                            select array_agg(distinct hash)
-                            from unnest(list_entries.spellings || excluded.spellings) as hash)
-                    returning {EntryColumns}
-                    """;
-
                 var values = entries.Select(entry => entry.Value).ToArray();
                 var spellings = entries.Select(entry => string.Join(' ', entry.Spellings)).ToArray();
                 var replaced = entries.SelectMany(entry => entry.Spellings).Except(values).ToArray();
@@ -123,12 +141,35 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
 
                 var reasons = entries.Select(entry => entry.Reason).ToArray();
                 var expiries = entries.Select(entry => entry.ExpiresAt?.UtcDateTime).ToArray();
+                var requester = GetRequester((await ReadSettingsAsync(connection, list, cancellation)).Action, by);
                 var added = await connection.QueryAsync<ListEntry>(
-                    Sql, new { list, values, reasons, expiries, spellings, replaced, by, now }, cancellation);
+                    Upsert,
+                    new { list, values, reasons, expiries, spellings, replaced, by, now, requester },
+                    cancellation);
                 await RecordEntriesAsync(connection, list, ("added", by, now), known, added, cancellation);
                 return added;
             },
             cancellation);
+
+    /// <summary>Puts the entries that others have asked for into effect.</summary>
+    /// <returns>False if entries wait, but all of them are the approver's own.</returns>
+    public Task<bool> ApproveAsync(string list, string by, CancellationToken cancellation) => changes.RunAsync(
+        async (connection, now) =>
+        {
+            const string Approve =
+                "update list_entries set requested_by = null where list = @list and requested_by <> @by";
+            const string Own = "select exists (select from list_entries where list = @list and requested_by = @by)";
+
+            var approved = await connection.ExecuteAsync(Approve, new { list, by }, cancellation);
+            if (approved == 0 && await connection.ExecuteScalarAsync<bool>(Own, new { list, by }, cancellation))
+            {
+                return false;
+            }
+
+            await RecordAsync(connection, list, ("approved", by, now), null, new { approved }, cancellation);
+            return true;
+        },
+        cancellation);
 
     /// <summary>Removes an entry from a list.</summary>
     /// <returns>False if the entry does not exist.</returns>
@@ -209,19 +250,28 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
         return await database.ReadFilteredAsync<ListEntry>(Sql, new { list, after, limit }, cancellation);
     }
 
-    /// <summary>Returns all unexpired entries. A merged customer is listed under the current id.</summary>
+    /// <summary>Returns the entries in effect. A merged customer is listed under the current id.</summary>
     public async Task<IReadOnlyList<ListedValue>> ReadLiveAsync(CancellationToken cancellation)
     {
         const string Sql = """
             select list, entity, expires_at, spellings, coalesce(
                 (select customer_id from merged_customers where entity = 'customer' and merged_id = value), value) value
             from list_entries join lists on name = list
-            where expires_at is null or expires_at > @Now
+            where requested_by is null and (expires_at is null or expires_at > @Now)
             """;
 
         return [.. await database.QueryAsync<ListedValue>(
             Sql, new { Now = clock.GetUtcNow().UtcDateTime }, cancellation)];
     }
+
+    // A list without an action can let payments pass too, because rules give trust by such lists.
+    private string? GetRequester(RuleAction? action, string by) =>
+        changes.RequiresSecondPerson && action is null or RuleAction.Allow ? by : null;
+
+    private static Task<ListSettings> ReadSettingsAsync(
+        NpgsqlConnection connection, string name, CancellationToken cancellation) =>
+        connection.QuerySingleAsync<ListSettings>(
+            "select action, description from lists where name = @name", new { name }, cancellation);
 
     private static async Task RecordEntriesAsync(
         NpgsqlConnection connection,

@@ -1,3 +1,4 @@
+using Ecom.Fraud.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -13,6 +14,7 @@ internal static class ConsistencyEndpoints
     public static void MapConsistency(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/consistency/payments", ListAssessedPayments)
             .WithName(nameof(ListAssessedPayments))
+            .AuditedRead("recount")
             .WithParameter("limit", "The number of decisions to scan, from 1 to 5,000.")
             .WithSummary("Lists the payments that arrived through /v1/assess, for a recount of the features.")
             .RequireScope(Scopes.Admin);

@@ -1,3 +1,4 @@
+using Ecom.Fraud.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -11,6 +12,7 @@ internal static class HistoryEndpoints
     public static void MapHistory(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/history/payments", GetPayments)
             .WithName(nameof(GetPayments))
+            .AuditedRead("history")
             .AlsoProduces<PaymentHistoryHeader>("application/x-ndjson")
             .WithSummary("Exports past payments with their feature vectors and labels.")
             .WithDescription(

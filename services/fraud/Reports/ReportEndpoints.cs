@@ -20,6 +20,7 @@ internal static class ReportEndpoints
         var reports = app.MapGroup("/v1").RequireScope(Scopes.Fraud);
         reports.MapGet("/decisions", ListDecisions)
             .WithName(nameof(ListDecisions))
+            .AuditedRead("list", arguments => IsBulk(arguments.OfType<DecisionFilter>().Single()))
             .WithParameter("sort", DecisionListReader.SortFields.Description)
             .WithSummary("Lists and searches payments with their decisions, newest first by default.");
         reports.MapGet("/decisions/{paymentId}/explanation", ExplainDecision)
@@ -45,6 +46,9 @@ internal static class ReportEndpoints
                 + "attempt are left out.")
             .RequireScope(Scopes.Fraud, Scopes.Read, Scopes.View);
     }
+
+    private static bool IsBulk(DecisionFilter filter) =>
+        filter is { Case: null, RelatedToCase: null } && CleanText.Clean(filter.Search) is null;
 
     private static ValueTask<object?> RejectOtherServicesAsync(
         EndpointFilterInvocationContext context, EndpointFilterDelegate next) =>

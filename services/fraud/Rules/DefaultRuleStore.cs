@@ -37,6 +37,12 @@ internal sealed class DefaultRuleStore(ChangeLogStore changes, ConfiguredRules c
                     return new(null, rejection);
                 }
 
+                if (before.IsGraded && !after.IsGraded && await changes.RequireSecondPersonAsync(
+                    connection, ("default rules", null), ("rolled back", by, now), cancellation) is { } waiting)
+                {
+                    return new(null, waiting);
+                }
+
                 await connection.ExecuteAsync(Save, after, cancellation);
                 foreach (var rule in configured.GetChanges(after, stored, now))
                 {

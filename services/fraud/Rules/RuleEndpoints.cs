@@ -266,6 +266,7 @@ internal static class RuleEndpoints
         int version,
         RuleStore store,
         ApiKeys keys,
+        ChangeLogStore changes,
         ClaimsPrincipal user,
         CancellationToken cancellation)
     {
@@ -273,7 +274,11 @@ internal static class RuleEndpoints
         var isAlone = RuleLifecycle.MayApproveOwn(user.IsPerson(), keys.CountClients(Scopes.Fraud));
         return ToResponse(await store.TransitionAsync(
             code, version, approver,
-            (versions, rule, now) => RuleLifecycle.Activate(versions, rule, approver, isAlone, now), cancellation));
+            (versions, rule, now) => RuleLifecycle.Activate(versions, rule, approver, MayBeAuthor(rule), now),
+            cancellation));
+
+        // If two people must ask for an earlier version anyway, its author can be one of them.
+        bool MayBeAuthor(StoredRule rule) => changes.RequiresSecondPerson ? rule.ActivatedAt is not null : isAlone;
     }
 
     private static async Task<Results<Ok<StoredRule>, ProblemHttpResult>> RetireRule(

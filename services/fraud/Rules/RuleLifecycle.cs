@@ -32,6 +32,16 @@ internal static class RuleLifecycle
     /// <summary>Only a key may approve its own version, and only if no other key could.</summary>
     public static bool MayApproveOwn(bool isPerson, int clients) => !isPerson && clients <= 1;
 
+    /// <summary>
+    /// Returns whether a transition changes the active rules other than by approving a colleague's new version.
+    /// </summary>
+    public static bool NeedsSecondPerson(StoredRule target, RuleTransition transition) => transition.Change switch
+    {
+        "retired" or "rolled back" => target.State == "active",
+        "activated" => target.ActivatedAt is not null || target.Author == Configuration,
+        _ => false,
+    };
+
     /// <summary>Activates a version and retires the previously active one.</summary>
     /// <param name="versions">All versions of the rule.</param>
     /// <param name="rule">The version to activate.</param>

@@ -108,6 +108,13 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
                 return new ChangeResult<StoredRule>(null, problem);
             }
 
+            if (RuleLifecycle.NeedsSecondPerson(target, transition)
+                && await changes.RequireSecondPersonAsync(
+                    connection, (code, target.Version), (transition.Change, by, now), cancellation) is { } waiting)
+            {
+                return new ChangeResult<StoredRule>(null, waiting);
+            }
+
             foreach (var (index, changed) in transition.Changed.Index())
             {
                 var change = index == transition.Changed.Count - 1 ? transition.Change : changed.State;

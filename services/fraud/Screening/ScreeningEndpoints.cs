@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Fraud.Api;
 using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Hosting.Http;
@@ -38,6 +39,7 @@ internal static class ScreeningEndpoints
             .RequireScope(Scopes.Assess, Scopes.Fraud);
         app.MapGet("/v1/decisions/verification", GetVerification)
             .WithName(nameof(GetVerification))
+            .AuditedRead("verification")
             .WithSummary("Verifies that stored decisions can be reproduced exactly.")
             .WithDescription(
                 "Payments are processed in id order and evaluated with the rules that were active at the time. The "

@@ -15,6 +15,9 @@ public sealed record ApiKey
     /// <summary>The scopes granted to the key.</summary>
     public required IReadOnlyList<string> Scopes { get; init; }
 
+    /// <summary>Whether it is a service's own key, which allows only the requests that the service makes.</summary>
+    public bool IsServiceKey => ServiceKeys.Includes(Client, Scopes);
+
     /// <summary>The time from which the key is rejected, or null if it never expires.</summary>
     public DateTimeOffset? ExpiresAt { get; init; }
 
@@ -40,6 +43,11 @@ public sealed record ApiKey
         foreach (var scope in Scopes)
         {
             yield return new Claim(ApiKeyHandler.ScopeClaim, scope);
+        }
+
+        if (IsServiceKey)
+        {
+            yield return new Claim(ServiceKeys.ClaimType, Client);
         }
 
         if (RequestsPerSecond is { } rate)

@@ -185,6 +185,7 @@ public sealed class FraudRuleTests(DemoShop shop)
         await _analyst.DeleteAsync("fraud", $"{list}/entries/{entry["position"]}");
         await _analyst.PostAsync("fraud", $"{list}/import?reason=x", new StringContent("value\nprivate\nprivate-2"));
         await _analyst.GetAsync("fraud", $"{list}/export");
+        await _analyst.PostAsync("fraud", $"{list}/approve");
         await _analyst.PostAsync("fraud", $"{list}/clear");
 
         await _analyst.AssertAuditedAsync("fraud", operation => operation.Path.Split('/')[2] is "rules" or "lists");

@@ -5,13 +5,14 @@ using Ecom.Hosting.Keys;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Runs the fraud service for a shop that has exchange rates.</summary>
+/// <summary>Runs the fraud service for a shop that has exchange rates and requires a second person.</summary>
 public sealed class OptionsFixture : FraudFixture
 {
     protected override Dictionary<string, string?> Settings { get; } = new()
     {
         ["Shop:Rates:0:Currency"] = "JPY",
         ["Shop:Rates:0:Rate"] = "0.005",
+        ["Fraud:RequireSecondPerson"] = "true",
     };
 }
 

@@ -3,7 +3,8 @@ using Ecom.Console.Fraud.Rules;
 namespace Ecom.Console.Fraud.Lists;
 
 /// <summary>A list of cards, devices or other values of one kind.</summary>
-public sealed record FraudList(string Name, string Entity, string? Action, string Description, long Entries)
+public sealed record FraudList(
+    string Name, string Entity, string? Action, string Description, long Entries, long Pending = 0)
 {
     public static IReadOnlyList<(string Value, string Text)> Kinds { get; } =
     [
@@ -35,7 +36,13 @@ public sealed record FraudList(string Name, string Entity, string? Action, strin
 }
 
 internal sealed record ListEntry(
-    long Position, string Value, string Reason, string Author, DateTimeOffset AddedAt, DateTimeOffset? ExpiresAt);
+    long Position,
+    string Value,
+    string Reason,
+    string Author,
+    DateTimeOffset AddedAt,
+    DateTimeOffset? ExpiresAt,
+    string? RequestedBy);
 
 internal sealed record ListImport(int Saved, RowError[] Errors, string[] IgnoredColumns);
 
