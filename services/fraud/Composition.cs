@@ -185,7 +185,7 @@ internal static class Composition
         services.AddSingleton<FraudEngine>().AddSingleton<RedisFallback>().AddSingleton<KnownFraudReader>();
         services.AddSingleton<VerificationReader>();
         services.AddSingleton<DecisionListReader>().AddSingleton<AssessedPaymentReader>();
-        services.AddSingleton<ResultReader>().AddSingleton<StoppedPurchaseReader>();
+        services.AddSingleton<ResultReader>().AddSingleton<StoppedPurchaseReader>().AddSingleton<RingRankingReader>();
         services.AddSingleton<ExplanationReader>().AddSingleton<PaymentEventReader>();
         services.AddSingleton<FeatureWriter>();
         services.AddSingleton<RecentChangeStore>();

@@ -131,6 +131,15 @@ public sealed record PaidProduct(string ProductId, decimal Quantity, long UnitPr
 /// <summary>What the bank said about a payment. Set at least one property.</summary>
 public sealed record PaymentBankResult
 {
+    /// <summary>The provider's ids for the attempt, such as its charge id.</summary>
+    public IReadOnlyList<string>? OtherIds { get; init; }
+
+    /// <summary>The payment provider's own rating: normal, elevated or highest.</summary>
+    public string? ProviderRisk { get; init; }
+
+    /// <summary>Why the bank declined the payment, such as stolen_card.</summary>
+    public string? DeclineCode { get; init; }
+
     /// <summary>Whether the payment processor accepted the payment. Null if it has not been submitted yet.</summary>
     public bool? Succeeded { get; init; }
 

@@ -137,6 +137,12 @@ internal sealed record PaymentFacts
     /// <summary>Whether the checkout was asked for 3-D Secure and has not reported a result.</summary>
     public bool StepUp { get; init; }
 
+    /// <summary>The risk in a word: low, elevated or high.</summary>
+    public string? RiskLevel { get; init; }
+
+    /// <summary>Whether the probability was fitted to the shop's own frauds. If not, show the level.</summary>
+    public bool Calibrated { get; init; }
+
     /// <summary>The probability of fraud, from 0 to 1. Null in decisions from earlier releases.</summary>
     public double? Probability { get; init; }
 

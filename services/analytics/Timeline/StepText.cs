@@ -118,8 +118,9 @@ internal sealed class StepText(string currency, IReadOnlyDictionary<string, stri
     private static string[] Explain(PaymentFacts payment) => Sentences(
     [
         (payment.ModelVersion is null ? "The rules" : $"The rules and model version {payment.ModelVersion}")
-            + string.Create(
-                CultureInfo.InvariantCulture, $" put its risk at {payment.Probability ?? payment.Score:0.#%}."),
+            + (payment.Calibrated
+                ? string.Create(CultureInfo.InvariantCulture, $" put its risk at {payment.Probability:0.#%}.")
+                : $" rated its risk as {payment.RiskLevel ?? "unknown"}."),
 
         // The model's reasons overlap, so only the first, which is the strongest, joins those of the rules.
         .. payment.Reasons

@@ -109,7 +109,7 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
                     Name = "Fraud stopped",
                     Amount = stopped.FraudAmount,
                     Method = $"{Count(stopped.Fraud, "held or blocked purchase")} turned out to be fraud, "
-                        + "counting retries once.",
+                        + "counting a buyer's sitting once.",
                 },
                 new ValueItem
                 {
@@ -117,7 +117,7 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
                     Name = "Good orders refused",
                     Amount = -stopped.GenuineAmount,
                     Method = $"{Count(stopped.Genuine, "blocked purchase")} turned out to be genuine and stayed "
-                        + "unpaid, counting retries once.",
+                        + "unpaid, counting a buyer's sitting once.",
                 },
             ],
         };

@@ -8,7 +8,11 @@ namespace Ecom.Console.Layout;
 internal sealed record Section(string Title, string Icon, params Tab[] Tabs);
 
 /// <summary>A page of a section. Pages below its path, such as those of single items, belong to it.</summary>
-internal sealed record Tab(string Title, string Path, string Access);
+internal sealed record Tab(string Title, string Path, string Access)
+{
+    /// <summary>The title in the row of tabs. Pages that share it are views of one tab.</summary>
+    public string Group { get; init; } = Title;
+}
 
 /// <summary>The console's navigation.</summary>
 internal static class Sections
@@ -30,16 +34,12 @@ internal static class Sections
             Icons.Material.Outlined.Shield,
             new("Queue", "/fraud", Access.Fraud),
             new("Payments", "/fraud/payments", Access.Fraud),
-            new("Rings", "/fraud/rings", Access.Fraud),
+            new("Rings", "/fraud/rings", Access.Fraud) { Group = "Payments" },
             new("Rules", "/fraud/rules", Access.Fraud),
-            new("Counters", "/fraud/counters", Access.Fraud),
-            new("Lists", "/fraud/lists", Access.Fraud),
-            new("Look-ups", "/fraud/lookups", Access.Fraud),
-            new("Clearances", "/fraud/clearances", Access.Fraud),
-            new("Legal holds", "/fraud/holds", Access.Fraud),
-            new("Baselines", "/fraud/baselines", Access.Fraud),
-            new("Results", "/fraud/results", Access.Fraud),
-            new("Alert delivery", "/fraud/delivery", Access.Fraud)),
+            new("Lists", "/fraud/lists", Access.Fraud) { Group = "Rules" },
+            new("Counters", "/fraud/counters", Access.Fraud) { Group = "Rules" },
+            new("Clearances", "/fraud/clearances", Access.Fraud) { Group = "Rules" },
+            new("Results", "/fraud/results", Access.Fraud)),
 
         new(
             "Stock",
@@ -116,7 +116,10 @@ internal static class Sections
             new("People", "/settings/people", Access.Admin),
             new("API keys", "/settings/keys", Access.Admin),
             new("Webhooks", "/settings/webhooks", Access.Admin),
+            new("Look-ups", "/settings/lookups", Access.Fraud) { Group = "Fraud screening" },
+            new("Alert delivery", "/settings/alert-delivery", Access.Fraud) { Group = "Fraud screening" },
             new("Privacy", "/privacy", Access.Privacy),
+            new("Legal holds", "/settings/legal-holds", Access.Fraud) { Group = "Privacy" },
             new("Data retention", "/privacy/retention", Access.Privacy),
             new("Audit log", "/settings/audit", Access.Admin)),
     ];

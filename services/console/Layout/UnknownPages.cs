@@ -1,8 +1,16 @@
 namespace Ecom.Console.Layout;
 
-/// <summary>Shows a page, rather than an error in JSON, to a browser that opens an unknown address.</summary>
+/// <summary>Shows a page, rather than an error in JSON, to a browser that opens an unknown or former address.</summary>
 internal static class UnknownPages
 {
+    private static readonly Dictionary<PathString, string> _moved = new()
+    {
+        ["/fraud/lookups"] = "/settings/lookups",
+        ["/fraud/delivery"] = "/settings/alert-delivery",
+        ["/fraud/holds"] = "/settings/legal-holds",
+        ["/fraud/baselines"] = "/fraud/rules",
+    };
+
     public static void UseNotFoundPage(this WebApplication app) => app.Use(static (context, next) =>
     {
         if (context.GetEndpoint() is not null || context.Request.Path.StartsWithSegments("/v1")
@@ -11,7 +19,8 @@ internal static class UnknownPages
             return next(context);
         }
 
-        context.Response.Redirect("/not-found");
+        context.Response.Redirect(
+            _moved.TryGetValue(context.Request.Path, out var path) ? path + context.Request.QueryString : "/not-found");
         return Task.CompletedTask;
     });
 }

@@ -32,7 +32,7 @@ internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider
         case when coalesce((reasons -> 0 ->> 'contribution')::float8, 0) >= 0 then reasons -> 0 ->> 'text' end
             as reason,
         (risk ->> 'probability')::float8 as probability, (risk ->> 'expectedLoss')::bigint as expected_loss,
-        {StepUpState.Expression} as step_up_state, ({Label}) as fraud,
+        {StepUpState.Expression} as step_up_state, ({Label}) as fraud, {RiskLevel.CalibratedColumn},
         (select case_id from alert_payments p join alerts using (alert_id) where p.payment_id = d.payment_id)
         """;
 

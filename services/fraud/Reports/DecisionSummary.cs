@@ -32,6 +32,12 @@ internal sealed record DecisionSummary
     /// </summary>
     public required string? StepUpState { get; init; }
 
+    /// <summary>The risk in a word: low, elevated or high.</summary>
+    public string RiskLevel => Decisions.RiskLevel.From(Probability ?? Score, Decision);
+
+    /// <summary>Whether the probability was fitted to the shop's own frauds. If not, show the level.</summary>
+    public bool Calibrated { get; init; }
+
     /// <summary>The probability of fraud, from 0 to 1. Null in decisions from earlier releases.</summary>
     public required double? Probability { get; init; }
 

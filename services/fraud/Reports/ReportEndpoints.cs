@@ -34,6 +34,10 @@ internal static class ReportEndpoints
             .WithDescription(ServiceNeedsView)
             .WithParameter("explain", "Adds the reasons and features of each decision.")
             .WithSummary("Lists the decisions, cases, verdicts and disputes of an order or customer, newest first.");
+        reports.MapGet("/rings/ranking", RankRings)
+            .WithName(nameof(RankRings))
+            .WithParameter("sort", RingRankingReader.SortFields.Description)
+            .WithSummary("Lists rings by size, age or confirmed fraud, largest first by default.");
         reports.MapGet("/results", GetResults)
             .WithName(nameof(GetResults))
             .WithParameter("days", $"The number of days up to and including today, from 1 to {MaxDays}.")
@@ -41,7 +45,7 @@ internal static class ReportEndpoints
             .WithSummary("Counts stopped fraud, missed fraud and stopped genuine payments, by day and by rule.");
         app.MapGet("/v1/results/stopped", GetStoppedPurchases)
             .WithName(nameof(GetStoppedPurchases))
-            .WithSummary("Sums the purchases that screening stopped in a period. Retries count once.")
+            .WithSummary("Sums the purchases that screening stopped in a period. A buyer's sitting counts once.")
             .WithDescription("Purchases that were imported, declined by the bank, disputed, or allowed on another "
                 + "attempt are left out.")
             .RequireScope(Scopes.Fraud, Scopes.Read, Scopes.View);
@@ -90,6 +94,23 @@ internal static class ReportEndpoints
         await explanations.FindAsync(CleanText.ForLookup(paymentId), cancellation) is { } explanation
             ? TypedResults.Ok(explanation)
             : ChangeResponses.NotFound("payment");
+
+    private static async Task<Results<Ok<IReadOnlyList<RankedRing>>, ValidationProblem>> RankRings(
+        RingRankingReader rings,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        string sort = "-customers",
+        int limit = 50)
+    {
+        if (paging.Validate(limit) is { Count: > 0 } problems)
+        {
+            return TypedResults.ValidationProblem(problems);
+        }
+
+        var (found, total) = await rings.RankAsync(sort, paging.Offset, limit, cancellation);
+        paging.SetTotal(total);
+        return TypedResults.Ok(paging.Page(found, limit));
+    }
 
     private static Task<StoppedPurchases> GetStoppedPurchases(
         StoppedPurchaseReader purchases, [AsParameters] TimeRange range, CancellationToken cancellation) =>

@@ -28,7 +28,7 @@ internal abstract record ResultCounts
     /// <summary>The held or blocked payments that are labelled as fraud.</summary>
     public required long FraudStopped { get; init; }
 
-    /// <summary>The amount of the stopped fraud.</summary>
+    /// <summary>Their sum, with every attempt. For the money saved, read /v1/results/stopped.</summary>
     public required long FraudStoppedAmount { get; init; }
 
     /// <summary>The held or blocked payments that are labelled as genuine.</summary>

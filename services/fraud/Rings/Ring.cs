@@ -3,7 +3,7 @@ using Ecom.Contracts.Fraud;
 namespace Ecom.Fraud.Rings;
 
 /// <summary>The summary of a ring: a group of customers linked by shared devices, cards or IP addresses.</summary>
-internal sealed record Ring
+internal record Ring
 {
     /// <summary>
     /// The position in the order of the latest growth. It is the paging cursor, and it increases when the ring grows.

@@ -20,10 +20,6 @@ internal static class RingEndpoints
             .WithName(nameof(GetRings))
             .WithSummary("Lists rings in the order in which they last grew.")
             .WithDescription("Only rings with at least minCustomers customers are included. The default is 2.");
-        rings.MapGet("/ranking", RankRings)
-            .WithName(nameof(RankRings))
-            .WithParameter("sort", RingReader.SortFields.Description)
-            .WithSummary("Lists rings by size or age, largest first by default.");
         rings.MapGet("/{ringId:guid}", GetRing)
             .WithName(nameof(GetRing))
             .ProducesErrors(404)
@@ -53,23 +49,6 @@ internal static class RingEndpoints
 
         var found = await rings.ListAsync(minCustomers ?? least, paging.Position, limit, cancellation);
         return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
-    }
-
-    private static async Task<Results<Ok<IReadOnlyList<Ring>>, ValidationProblem>> RankRings(
-        RingReader rings,
-        [AsParameters] OffsetPaging paging,
-        CancellationToken cancellation,
-        string sort = "-customers",
-        int limit = 50)
-    {
-        if (paging.Validate(limit) is { Count: > 0 } problems)
-        {
-            return TypedResults.ValidationProblem(problems);
-        }
-
-        var (found, total) = await rings.RankAsync(sort, paging.Offset, limit, cancellation);
-        paging.SetTotal(total);
-        return TypedResults.Ok(paging.Page(found, limit));
     }
 
     private static async Task<Results<Ok<RingDetail>, ProblemHttpResult>> GetRing(

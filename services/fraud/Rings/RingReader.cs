@@ -1,7 +1,6 @@
 using Dapper;
 using Ecom.Features;
 using Ecom.Fraud.Api;
-using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -10,9 +9,6 @@ namespace Ecom.Fraud.Rings;
 /// <summary>Reads rings and their details.</summary>
 internal sealed class RingReader(NpgsqlDataSource database)
 {
-    public static readonly SortFields<string> SortFields = new(
-        ("customers", "customers"), ("formed", "formed_at"), ("grown", "grown_at"));
-
     private const int MaxLinks = 500;
     private const int MaxAlerts = 100;
     private const string Columns = "ring_id, position, customers, formed_at, grown_at";
@@ -34,16 +30,6 @@ internal sealed class RingReader(NpgsqlDataSource database)
 
         return await database.ReadFilteredAsync<Ring>(Sql, new { minCustomers, after, limit }, cancellation);
     }
-
-    /// <summary>Returns a page of the sorted rings, and the number of all rings.</summary>
-    public Task<(IReadOnlyList<Ring> Items, long Total)> RankAsync(
-        string sort, int offset, int limit, CancellationToken cancellation) =>
-        database.ReadPageAsync<Ring>(
-            Columns,
-            "from rings where merged_into is null",
-            $"{SortFields.ToSql(sort)}, position desc",
-            new { offset, limit },
-            cancellation);
 
     /// <summary>Returns the id of a customer's ring, or null if the customer is in none.</summary>
     public Task<Guid?> FindIdAsync(string? customerId, CancellationToken cancellation) =>

@@ -72,6 +72,8 @@ internal static class RiskCombiner
             Risk = new FraudRisk
             {
                 Probability = probability,
+                Level = RiskLevel.From(probability, decision),
+                Calibrated = modelLeads && byModel!.Credibility is null,
                 ExpectedLoss = (long)Math.Round(probability * policy.Loss(amount, isAuthenticated)),
                 Threshold = modelLeads || byRules.Action == RuleAction.Score ? Math.Round(threshold, 6) : null,
                 Source = modelLeads ? "model" : "rules",

@@ -42,7 +42,7 @@ internal sealed record AssessedProduct
     /// <param name="total">The payment's amount, which provides the exchange rate.</param>
     public OrderLine ToLine(Money total)
     {
-        var (pieces, price) = decimal.IsInteger(Quantity) ? (Quantity, UnitPrice) : (1, Quantity * UnitPrice);
+        var (pieces, price) = decimal.IsInteger(Quantity) ? (Quantity, UnitPrice) : (1m, Quantity * UnitPrice);
         var rate = total.Amount == 0 ? 0 : (decimal)total.BaseAmount / total.Amount;
         price = Math.Min(decimal.Round(price), MaxPrice);
         return new OrderLine

@@ -46,7 +46,9 @@ internal static class ReleaseCheck
             Math.Max(decision.Score, current.Active.ReviewAt),
             [.. reasons.UnionBy(decision.Reasons, reason => reason.Code)])
         {
-            Risk = decision.Risk is { } risk ? risk with { Threshold = null } : null,
+            Risk = decision.Risk is { } risk
+                ? risk with { Threshold = null, Level = RiskLevel.From(risk.Probability, action), Calibrated = false }
+                : null,
         };
     }
 }

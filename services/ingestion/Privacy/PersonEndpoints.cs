@@ -195,7 +195,7 @@ internal sealed class PersonEndpoints(
             ? Results.Problem(
                 title: "This person has been erased",
                 detail: $"The erasure {erasure.Id} kept payments under a legal hold. Unless it has been released, "
-                    + "export it by the customerId or anonymousId, or find it under Fraud > Legal holds.",
+                    + "export it by the customerId or anonymousId, or find it under Settings > Privacy > Legal holds.",
                 statusCode: StatusCodes.Status404NotFound)
             : null;
 

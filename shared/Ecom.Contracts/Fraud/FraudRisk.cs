@@ -6,6 +6,12 @@ public sealed record FraudRisk
     /// <summary>The estimated probability of fraud, from 0 to 1.</summary>
     public required double Probability { get; init; }
 
+    /// <summary>The risk in a word: "low", "elevated" or "high". Null in decisions from earlier releases.</summary>
+    public string? Level { get; init; }
+
+    /// <summary>Whether the probability was fitted to the shop's own frauds. If not, show the level.</summary>
+    public bool Calibrated { get; init; }
+
     /// <summary>The shop's expected loss if it takes the payment, in minor units of the base currency.</summary>
     public required long ExpectedLoss { get; init; }
 

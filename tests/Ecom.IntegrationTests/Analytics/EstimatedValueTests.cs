@@ -71,6 +71,13 @@ public sealed class EstimatedValueTests(AnalyticsFixture analytics, AmountRulesF
         Assert.Null((await replica.ReadValueAsync("to=2026-10-08")).Estimated.Amount);
         using var viewer = fraud.First.CreateClient(Scopes.View);
         Assert.Contains("\"fraudAmount\":70000", await viewer.GetStringAsync("/v1/results/stopped"));
+
+        // One sitting with falling amounts, of which the bank declined the first, and one with an account per attempt.
+        await ScreenAsync(true, Pay("down", 900, 2_000) with { Succeeded = false }, Pay("down", 800, 2_040, "d2"));
+        await ScreenAsync(true, Pay("down", 700, 2_080, "d3"), Pay("down", 500, 2_085, "d4"));
+        await ScreenAsync(true, Pay("alias", 300, 2_000), Pay("other", 250, 2_005) with { CardHash = "card-alias" });
+        Assert.Equal(110_000, (await replica.ReadValueAsync("from=2026-10-11&to=2026-10-11")).Estimated.Amount);
+
         using var reversed = await viewer.GetAsync("/v1/results/stopped?from=2026-10-10&to=2026-10-09");
         Assert.Equal(HttpStatusCode.BadRequest, reversed.StatusCode);
     }

@@ -16,7 +16,7 @@ public sealed class CheckoutTests(DemoShop shop)
         await tab.Page.GetByTitle("demo-checkout-1", new() { Exact = true }).ClickAsync();
 
         await tab.SeeAsync("After the customer passed 3-D Secure");
-        await tab.SeeAsync("Expected loss");
+        await tab.SeeAsync("issuer is liable for fraud");
         await tab.SeeAsync("Stepped up", tab.Card("Bank results"));
         await tab.CheckLayoutAsync("fraud-step-up");
     }

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Connectors;
@@ -12,6 +13,42 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 public sealed class ContactPageTests(DemoShop shop)
 {
     private const string Name = "=1+1 <b>Bold</b> Findable";
+
+    [Fact]
+    public async Task A_case_leads_with_the_buyer_the_goods_and_the_banks_checks()
+    {
+        var (id, api) = (DemoShop.NewId("order"), shop.WithKey("admin"));
+        var settings = (await api.GetAsync("ingestion", "/v1/shop")).With("storeContacts", true);
+        await api.PutAsync("ingestion", "/v1/shop", settings.With("orderUrl", "https://shop.example/orders/{id}"));
+        var traits = new { name = "Maya Holt", email = $"{id}@example.com", address = "14 Mill Lane, York YO1 7HH" };
+        var products = new[] { new { product_id = "p-0001", price = 240, quantity = 2 } };
+        var properties = new { order_id = id, shipping = 9, products };
+        await api.PostAsync(
+            "ingestion",
+            "/v1/track",
+            new { @event = "Order Completed", anonymousId = id, context = new { traits }, properties });
+        var held = await api.PostAsync("fraud", "/v1/assess", JsonNode.Parse($$"""
+            {"paymentId": "{{id}}", "orderId": "{{id}}", "email": "{{traits.email}}", "amount": 48900,
+             "currency": "GBP", "cardFingerprint": "{{id}}", "cardScheme": "visa", "cardCountry": "US",
+             "billingAddress": "{{traits.address}}", "billingCountry": "GB", "ipCountry": "BR",
+             "shippingAddress": "Kade 3, 1011 AB Amsterdam", "shippingCountry": "NL",
+             "avsResult": "mismatch", "cvcResult": "match", "threeDsResult": "failed", "succeeded": true}
+            """));
+        var page = $"/fraud/cases/{(await api.GetAsync("fraud", $"/v1/alerts/{held["alertId"]}"))["caseId"]}";
+
+        await using var tab = await shop.OpenAsync(Roles.Admin, page);
+        await tab.SeeAsync(traits.address, tab.Card("Buyer"));
+        await tab.SeeAsync("Not to the billing address", tab.Card("Buyer"));
+        await tab.SeeAsync("£480.00", tab.Card("Goods"));
+        await tab.SeeAsync("Mismatch", tab.Card("Card and bank checks"));
+        await Assertions.Expect(tab.Link("Open order in shop"))
+            .ToHaveAttributeAsync("href", $"https://shop.example/orders/{id}");
+        await tab.CheckLayoutAsync("fraud-case-order");
+
+        await using var analyst = await shop.OpenAsync(Roles.Fraud, page);
+        await analyst.SeeAsync("£480.00", analyst.Card("Goods"));
+        await Assertions.Expect(analyst.Card("Buyer")).Not.ToContainTextAsync(traits.name);
+    }
 
     [Fact]
     public async Task A_name_is_found_shown_and_exported_as_text_only_with_the_permission()

@@ -52,6 +52,7 @@ public sealed class FraudCaseTests(DemoShop shop)
 
         await tab.Page.Keyboard.PressAsync("n");
         await tab.SeeAsync("Took the case.", tab.Card("History"));
+        await tab.Page.GetByText("More actions").ClickAsync();
         await Expect(tab.Button("Unlock")).ToBeEnabledAsync();
         await tab.Button("Assign").ClickAsync();
         await tab.FillAsync("E-mail address", "", tab.Dialog);
@@ -98,6 +99,7 @@ public sealed class FraudCaseTests(DemoShop shop)
         await tab.SubmitAsync();
         await tab.SeeAsync("Allowed", tab.Card("Other payments"));
 
+        await tab.Page.GetByText("More actions").ClickAsync();
         await tab.Button("Merge").ClickAsync();
         await tab.Dialog.Locator("select").SelectOptionAsync(ring.CaseId);
         await tab.FillAsync("Reason", "Same card", tab.Dialog);
@@ -142,6 +144,10 @@ public sealed class FraudCaseTests(DemoShop shop)
         await tab.SeeAsync($"Device <b>{ring.Name}</b>, used by 6 customers", tab.Card("Connections"));
         await tab.GoToAsync("/fraud/rings?sort=-grown");
         await tab.SeeAsync("Ring of 6 customers");
+        var rings = (await Analyst.GetAsync("fraud", "/v1/rings/ranking?sort=-fraudAmount&limit=200")).AsArray()
+            .Select(one => (Amount: (long)one!["fraudAmount"]!, (int)one["frauds"]!, (int)one["customers"]!)).ToArray();
+        Assert.Contains((1_000L, 1, 6), rings);
+        Assert.Equal(rings.OrderByDescending(one => one.Amount), rings);
         await tab.CheckLayoutAsync("fraud-rings");
     }
 
@@ -175,12 +181,15 @@ public sealed class FraudCaseTests(DemoShop shop)
     }
 
     [Fact]
-    public async Task The_baselines_name_the_score_of_each_count()
+    public async Task There_are_four_tabs_and_former_addresses_redirect()
     {
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/baselines");
+        await Expect(tab.Page.Locator("nav[aria-label=Fraud] a"))
+            .ToHaveTextAsync(["Queue", "Payments", "Rules", "Results"]);
+        await Expect(tab.Page.Locator(".views a")).ToHaveTextAsync(["Rules", "Lists", "Counters", "Clearances"]);
 
-        await Expect(tab.Row("Cards per mailbox")).ToContainTextAsync("mailbox_cards_unusual");
-        await tab.CheckLayoutAsync("fraud-baselines");
+        await tab.GoToAsync("/fraud/holds?customer=ann");
+        Assert.EndsWith("/settings/legal-holds?customer=ann", tab.Page.Url, StringComparison.Ordinal);
     }
 
     [Fact]

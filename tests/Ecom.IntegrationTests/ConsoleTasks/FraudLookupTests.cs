@@ -12,7 +12,7 @@ public sealed class FraudLookupTests(DemoShop shop)
     public async Task An_analyst_uploads_tries_and_removes_a_file()
     {
         var database = MaxMindFile.Write(("2001:db8:100c::/48", """{"country":{"iso_code":"NL"}}"""));
-        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/lookups");
+        await using var tab = await shop.OpenAsync(Roles.Fraud, "/settings/lookups");
         var card = tab.Card("IP countries");
 
         await tab.Button("Upload", card).ClickAsync();

@@ -22,7 +22,7 @@ public sealed class FraudVerdictTests(DemoShop shop)
         await Eventually.ReadAsync(
             () => analyst.GetAsync("fraud", $"/v1/legal-holds?customer={id}"), holds => holds.AsArray().Count == 1);
 
-        await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/holds?customer={id}");
+        await using var tab = await shop.OpenAsync(Roles.Fraud, $"/settings/legal-holds?customer={id}");
         await tab.CheckLayoutAsync("fraud-holds");
         await tab.Button("Release").ClickAsync();
         await tab.FillAsync("Reason", "Ticket 4713", tab.Dialog);
@@ -45,7 +45,7 @@ public sealed class FraudVerdictTests(DemoShop shop)
         await tab.SubmitAsync();
         await Expect(tab.Page.Locator("tbody tr")).ToHaveCountAsync(1);
         await tab.Page.Locator($"a[href^='{ring.CasePage}']").ClickAsync();
-        await tab.SeeAsync("Probability of fraud", tab.Card("Why it was flagged"));
+        await tab.SeeAsync("High, from the rules", tab.Card("Why it was flagged"));
 
         await tab.Button("Genuine").ClickAsync();
         await tab.Dialog.Locator("select").SelectOptionAsync("7");

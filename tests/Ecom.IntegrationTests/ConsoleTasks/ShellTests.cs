@@ -12,7 +12,7 @@ public sealed class ShellTests(DemoShop shop)
 {
     [Theory]
     [InlineData(Roles.Viewer, "/today", "Stock Demand Prices Customers Recommendations Models")]
-    [InlineData(Roles.Fraud, "/fraud", "Fraud Stock Demand Prices Customers Recommendations Models")]
+    [InlineData(Roles.Fraud, "/fraud", "Fraud Stock Demand Prices Customers Recommendations Models Settings")]
     [InlineData(Roles.Ops, "/system", "Stock Demand Prices Customers Recommendations Models Data System Settings")]
     [InlineData(Roles.Marketer, "/customer-reports", "Stock Demand Prices Customers Recommendations Models Data")]
     [InlineData(

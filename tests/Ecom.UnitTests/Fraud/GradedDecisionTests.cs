@@ -18,7 +18,10 @@ public sealed class GradedDecisionTests
 
         Assert.Equal([("r2", 5.0), ("r3", 2), ("r0", -1)], result.Reasons.Select(r => (r.Code, r.Contribution ?? 0)));
         Assert.Equal(
-            new FraudRisk { Probability = 0.5, ExpectedLoss = 5_750, Threshold = 0.073733, Source = "rules" },
+            new FraudRisk
+            {
+                Probability = 0.5, Level = "high", ExpectedLoss = 5_750, Threshold = 0.073733, Source = "rules",
+            },
             result.Risk);
     }
 
@@ -104,6 +107,19 @@ public sealed class GradedDecisionTests
 
         Assert.Equal((expected, score), (result.Decision, Math.Round(result.Score, 6)));
         Assert.Equal(codes.Split(' '), result.Reasons.Select(reason => reason.Code));
+    }
+
+    [Theory]
+    [InlineData(0.6, 500, "0", "high", true)]
+    [InlineData(0.5, 250, "2", "elevated", false)]
+    [InlineData(0.01, 500, "10", "high", false)]
+    [InlineData(0.01, 500, "0", "low", true)]
+    public void Only_a_model_with_enough_of_the_shops_frauds_gives_a_calibrated_risk(
+        double probability, int frauds, string points, string level, bool calibrated)
+    {
+        var risk = Decide(Facts(), Model(probability, frauds), Graded(points)).Risk!;
+
+        Assert.Equal((level, calibrated), (risk.Level, risk.Calibrated));
     }
 
     [Fact]

@@ -33,9 +33,9 @@ public sealed record Revision(
 public sealed record BankResult(
     string? ThreeDsResult, string? CvcResult, string? AvsResult, bool? Succeeded, string? OrderId);
 
-public sealed record Risk(double Probability, long ExpectedLoss, double? Threshold, string Source, bool LiabilityShift);
+public sealed record Risk(string? Level, long ExpectedLoss, double? Threshold, string Source, bool LiabilityShift);
 
-public sealed record Prediction(int Version, double Score, double? Anomaly, string Decision);
+public sealed record Prediction(int Version, double Score, double? Anomaly, string Decision, double? Credibility);
 
 public sealed record FeatureSentence(string Name, string Subject, string Text);
 
@@ -58,7 +58,7 @@ public sealed record Reason(string Code, string Text, double? Weight, double? Co
     {
         ["model", _] => Links.Model("fraud"),
         ["budget", _] => "/fraud",
-        ["legal_hold"] => "/fraud/holds",
+        ["legal_hold"] => "/settings/legal-holds",
         [_, var list] => Links.Escape($"/fraud/lists/{list}"),
         _ => Links.Escape($"/fraud/rules/{code}"),
     };

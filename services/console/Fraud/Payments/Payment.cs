@@ -19,8 +19,13 @@ public sealed record Payment(
     Guid? CaseId,
     string? StepUpState = null,
     double? Probability = null,
-    long? ExpectedLoss = null)
+    long? ExpectedLoss = null,
+    string RiskLevel = "unknown",
+    bool Calibrated = false)
 {
+    /// <summary>The level, with the probability if the shop's own frauds have calibrated it.</summary>
+    public string Risk => Format.Words(RiskLevel) + (Calibrated ? $" ({Format.Percent(Probability, 1)})" : "");
+
     public bool IsSteppedUp => StepUpState is "pending" or "abandoned";
 
     /// <summary>Whether the bank declined a payment that would otherwise be held, so that no order waits.</summary>

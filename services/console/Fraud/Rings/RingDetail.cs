@@ -22,7 +22,8 @@ public sealed record RingDetail(
     private static string Shorten(string hash) => $"#{hash[..Math.Min(6, hash.Length)]}";
 }
 
-public sealed record Ring(Guid RingId, int Customers, DateTimeOffset FormedAt, DateTimeOffset GrownAt);
+public sealed record Ring(
+    Guid RingId, int Customers, DateTimeOffset FormedAt, DateTimeOffset GrownAt, long Frauds, long FraudAmount);
 
 public sealed record RingCustomer(string CustomerId, DateTimeOffset LastAt, DateTimeOffset JoinedAt);
 
