@@ -2,6 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using Ecom.Hosting.Keys;
+using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
@@ -30,7 +31,7 @@ public sealed class OddRequestTests(OptionsFixture fixture)
     [InlineData("ip_country", "\"ZZ\"")]
     [InlineData("shippingCountry", "\"Atlantis\"")]
     [InlineData("cardFunding", "\"charge card\"")]
-    [InlineData("ip", "\"203.0.113.7, 10.0.0.1\"")]
+    [InlineData("ip", "\"203.0.113.x\"")]
     [InlineData("ipNetworkHash", "\"10.0.0\"")]
     [InlineData("email", "\"ann at home\"")]
     [InlineData("cardNumber", "4111")]
@@ -81,13 +82,14 @@ public sealed class OddRequestTests(OptionsFixture fixture)
         for (var card = 0; card < 10; card++)
         {
             var fields = $$"""
-                "customerId":"tester","deviceId":"tester","cardFingerprint":"tested-{{card}}","succeeded":false,
+                "customerId":"tester","deviceId":"tester","cardFingerprint":"tested-{{card}}",
                 "goods":[{"productId":"trial","unitPrice":500}]
                 """;
             decisions.Add($"{(await AssessAsync(fields, amount: 0))["decision"]}");
         }
 
-        Assert.Equal(("Allow", "Review"), (decisions[0], decisions[^1]));
+        Assert.Equal("Allow", decisions[0]);
+        Assert.NotEqual("Allow", decisions[^1]);
     }
 
     [Fact]

@@ -5,6 +5,7 @@ using Ecom.Fraud.Rules;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
