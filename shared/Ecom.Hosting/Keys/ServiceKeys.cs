@@ -27,6 +27,7 @@ internal static class ServiceKeys
         [
             "GET /v1/customers/*/export", "GET /v1/customers/*/erasure", "POST /v1/reinstated-ids",
             "POST /v1/buyers/search", "POST /v1/privacy/erased-payments", "POST /v1/inbox/missing",
+            "POST /v1/held-orders/search",
         ],
         ["feature-store"] = [EventLog, "GET /v1/features/customer/*"],
         ["training"] = [Catalogue, "GET /v1/history/*", "GET /v1/models"],
