@@ -126,7 +126,7 @@ public enum EventField
     /// <summary>Whether the buyer had used the device or address before, as "true" or "false" (text).</summary>
     IsFamiliar,
 
-    /// <summary>Whether the payment was blocked, as "true" or "false" (text).</summary>
+    /// <summary>Whether the payment was blocked or only verified a card, as "true" or "false" (text).</summary>
     IsBlocked,
 
     /// <summary>
@@ -137,4 +137,13 @@ public enum EventField
 
     /// <summary>Whether the first decision was a step-up, review or block, as "true" or "false" (text).</summary>
     IsStopped,
+
+    /// <summary>Whether the bank declined the card as lost, stolen or fraud, as "true" or "false" (text).</summary>
+    DeclinedAsFraud,
+
+    /// <summary>The hashed billing address and the card range of a payment without a card fingerprint (text).</summary>
+    Cardholder,
+
+    /// <summary>A new buyer's small amount, with a tag that tells most buyers apart but names none (text).</summary>
+    SmallAttempt,
 }

@@ -198,6 +198,12 @@ public sealed record ShopEvent
     /// <summary>Whether the first decision was a step-up, review or block; null if it has not been assessed.</summary>
     public bool? IsStopped { get; init; }
 
+    /// <summary>The provider's rating: "normal", "elevated" or "highest"; null if unknown.</summary>
+    public string? ProviderRisk { get; init; }
+
+    /// <summary>Whether the bank declined the card as lost, stolen or fraud; null without a decline code.</summary>
+    public bool? DeclinedAsFraud { get; init; }
+
     /// <summary>First digits of the card's number; null if unknown.</summary>
     public string? CardBin { get; init; }
 
@@ -310,7 +316,12 @@ public sealed record ShopEvent
         EventField.HasGiftCards => ToText(GiftCards > 0),
         EventField.IsNewBuyer => ToText(IsNewBuyer),
         EventField.IsFamiliar => ToText(IsFamiliar),
-        EventField.IsBlocked => ToText(IsBlocked == true),
+        EventField.IsBlocked => ToText(IsBlocked == true || Amount == 0),
+        EventField.DeclinedAsFraud => ToText(DeclinedAsFraud),
+        EventField.Cardholder => Card is null && (NormalizedBillingAddress ?? BillingAddress ?? CardBin) is { } known
+            ? known + Text(EventField.CardRange)
+            : null,
+        EventField.SmallAttempt => IsNewBuyer == true ? SmallAttempt.From(this)?.ToString() : null,
         EventField.IsStopped => ToText(IsStopped == true),
         EventField.EarnsTrust => ToText(Kind == ShopEventKind.PaymentCleared
             ? IsStopped == true

@@ -20,10 +20,11 @@ internal static class DemoRules
     {
         if (await client.GetAsync("fraud", $"/v1/rules/{Rule}/versions", cancellation) is null)
         {
+            var shop = await client.GetAsync("ingestion", "/v1/shop", cancellation);
             var draft = new
             {
                 Code = Rule,
-                When = "customer_is_new == 1 and amount > 15000",
+                When = $"new_buyer and amount > 150 {shop!["baseCurrency"]}",
                 Action = "Review",
                 Weight = 0.4,
                 Text = "A new customer places a large order.",

@@ -3,7 +3,6 @@ using Ecom.Contracts.Fraud;
 using Ecom.Features;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
-using Ecom.Import.Mappings;
 
 namespace Ecom.Fraud.Decisions;
 

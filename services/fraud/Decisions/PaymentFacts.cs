@@ -16,6 +16,7 @@ internal sealed record PaymentFacts
         "email_domain", "billing_country", "shipping_country", "currency", "billing_address", "shipping_address",
         "terminal", "card_bin", "card_funding", "address_check", "code_check", "authentication",
         "mailbox", "phone", "normalized_billing_address", "normalized_shipping_address",
+        "provider_risk", "decline_code", "payment_method", "wallet",
     ];
 
     /// <summary>The numeric features by name. An absent or null value is missing.</summary>
@@ -51,6 +52,7 @@ internal sealed record PaymentFacts
             payment.CardBin, payment.CardFunding, payment.AddressCheck, payment.CodeCheck, payment.Authentication,
             payment.MailboxHash, payment.PhoneHash, payment.NormalizedBillingAddressHash,
             payment.NormalizedShippingAddressHash,
+            payment.ProviderRisk, payment.DeclineCode, payment.Method, payment.Wallet,
         ];
         var texts = TextNames.Zip(values).Where(pair => pair.Second is not null)
             .ToDictionary(pair => pair.First, pair => pair.Second!);

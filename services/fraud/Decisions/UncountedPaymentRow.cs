@@ -86,6 +86,8 @@ internal sealed record UncountedPaymentRow(string PaymentId, ShopEvent Event, bo
         .. payments.Where(payment => !payment.HasAttempt
                 && (payment.Event.Authentication is not null || payment.Event.Text(EventField.CheckFailed) == "true"))
             .Select(payment => Message(PaymentIds.Checks(payment.PaymentId), payment.Event with { Succeeded = null })),
+        .. payments.Where(payment => payment is { HasAttempt: false, Event.DeclinedAsFraud: true }).Select(payment =>
+            Message(PaymentIds.FraudDecline(payment.PaymentId), payment.Event with { Succeeded = null })),
     ];
 
     private static KeyValuePair<Guid, IReadOnlyList<ShopEvent>> Message(Guid id, ShopEvent payment) =>

@@ -176,6 +176,10 @@ internal static partial class FeatureDescriptions
         ["address_check"] = (null, "The bank's check of the billing address: match, partial, mismatch or unchecked."),
         ["code_check"] = (null, "The bank's check of the card's code: match, mismatch or unchecked."),
         ["authentication"] = (null, "3-D Secure: authenticated, attempted, failed or unavailable."),
+        ["provider_risk"] = (null, "The payment provider's own rating: normal, elevated or highest."),
+        ["decline_code"] = (null, "The provider's code for why the bank declined the payment, in lower case."),
+        ["payment_method"] = (null, "The payment method in lower case, such as card or paypal."),
+        ["wallet"] = (null, "The wallet that holds the card, in lower case."),
     };
 
     /// <summary>Returns the description and unit of a feature. Text features have no unit.</summary>

@@ -3,6 +3,7 @@ using Ecom.Features;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
+using Ecom.Shops.Cleaning;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Fraud.Features;
@@ -81,6 +82,8 @@ internal static class PaymentVector
             NormalizedShippingAddress = payment.NormalizedShippingAddressHash,
             EmailIsDisposable = payment.EmailIsDisposable,
             IpIsProxy = payment.IpIsProxy,
+            ProviderRisk = payment.ProviderRisk,
+            DeclinedAsFraud = payment.DeclineCode is { } code ? PaymentChecks.IsFraudDecline(code) : null,
         };
     }
 

@@ -1,4 +1,3 @@
-using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Decisions;

@@ -62,7 +62,8 @@ internal static class ListedText
     public static string? Normalize(string entity, string value) => entity switch
     {
         "email_domain" => ParseDomain(value.ToLowerInvariant()),
-        "card_scheme" => value.ToLowerInvariant(),
+        "card_scheme" or "decline_code" or "payment_method" or "wallet" => value.ToLowerInvariant(),
+        "provider_risk" => PaymentChecks.ProviderRisk(value),
         "currency" => Currencies.MinorDigits(value.ToUpperInvariant()) is null ? null : value.ToUpperInvariant(),
         "card_country" or "ip_country" or "billing_country" or "shipping_country" => Countries.Code(value),
         "card_bin" => PaymentChecks.Bin(value),
@@ -90,6 +91,7 @@ internal static class ListedText
         "card_country" or "ip_country" or "billing_country" or "shipping_country" =>
             "Required: an ISO 3166 code of a country, such as GB.",
         "card_bin" => "Required: the first six to eight digits of a card's number.",
+        "provider_risk" => "Required: normal, elevated or highest.",
         "card_funding" => "Required: credit, debit or prepaid.",
         "address_check" => "Required: match, partial, mismatch or unchecked.",
         "code_check" => "Required: match, mismatch or unchecked.",

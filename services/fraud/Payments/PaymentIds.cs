@@ -18,6 +18,9 @@ internal static class PaymentIds
     /// <summary>Returns the message id of the bank's late checks of a payment.</summary>
     public static Guid Checks(string paymentId) => Create("checks", paymentId);
 
+    /// <summary>The id under which a late decline code is counted.</summary>
+    public static Guid FraudDecline(string paymentId) => Create("fraud-decline", paymentId);
+
     /// <summary>Returns the deduplication id of the fields that a later report added to a payment.</summary>
     public static Guid Evidence(string paymentId, string[] fields) =>
         Create($"evidence {string.Join(' ', fields)}", paymentId);

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Payments;
-using Ecom.Import.Mappings;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

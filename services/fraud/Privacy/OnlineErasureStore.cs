@@ -41,7 +41,8 @@ internal sealed class OnlineErasureStore(OnlineFeatures online)
             await online.RemoveMemberAsync(used, id, cancellation);
         }
 
-        EventField[] personal = [EventField.Buyer, EventField.Purchase, EventField.Payment, EventField.Address];
+        EventField[] personal =
+            [EventField.Buyer, EventField.Purchase, EventField.Payment, EventField.Address, EventField.Cardholder];
         await RemoveMembersAsync(payments, payment => personal.Select(payment.Text).OfType<string>(), cancellation);
         var unshared = await FindUnsharedAsync(connection, used, payments, cancellation);
         await online.RemoveAsync(unshared, cancellation);

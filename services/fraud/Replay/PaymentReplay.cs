@@ -108,7 +108,13 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
                 Authentication = known.ThreeDsResult,
                 CodeCheck = known.CvcResult,
                 AddressCheck = known.AvsResult,
+                DeclineCode = known.DeclineCode,
             };
+        }
+
+        if (result.IsStopped)
+        {
+            _learner.Exclude(payment.PaymentId);
         }
 
         Count(payment, vector, isBlocked && payment.Succeeded != false, first.IsStopped);

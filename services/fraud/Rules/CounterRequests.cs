@@ -18,7 +18,8 @@ internal sealed record CounterRequest
     /// <summary>The built-in features that counters can use. The bank's checks are left out, as they change.</summary>
     public static IReadOnlyList<string> Identifiers { get; } =
     [
-        .. PaymentFacts.TextNames.Except(["address_check", "code_check", "authentication"])
+        .. PaymentFacts.TextNames
+            .Except(["address_check", "code_check", "authentication", "provider_risk", "decline_code"])
             .Where(name => !name.StartsWith("normalized_", StringComparison.Ordinal)).Order(StringComparer.Ordinal),
     ];
 

@@ -28,6 +28,9 @@ internal static class NumberMatching
         }
     }
 
+    private static string? FindUnit(string feature) =>
+        RuleSchema.Language.Schema.Find(feature) is null ? null : FeatureDescriptions.Describe(feature, "").Unit;
+
     // Finds the first comparison that contradicts the ones before it.
     private static Diagnostic? FindContradiction(Junction all)
     {
@@ -88,7 +91,7 @@ internal static class NumberMatching
         public static Range Any { get; } = new(double.NegativeInfinity, double.PositiveInfinity);
 
         /// <summary>Returns the possible range of a feature, based on its unit.</summary>
-        public static Range ForFeature(string feature) => FeatureDescriptions.Describe(feature, "").Unit switch
+        public static Range ForFeature(string feature) => FindUnit(feature) switch
         {
             "0 or 1" => new(0, 1, "0 or 1"),
             "from 0 to 1" => new(0, 1, "from 0 to 1"),

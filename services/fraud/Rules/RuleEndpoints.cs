@@ -105,6 +105,7 @@ internal static class RuleEndpoints
             [
                 .. RuleSchema.Language.Schema.Features.Select(
                     feature => FeatureResponse.From(feature, shop.BaseCurrency)),
+                .. NamedFeatures.All.Select(FeatureResponse.From),
                 .. FeatureResponse.From(counters.Current),
             ],
         });

@@ -20,6 +20,7 @@ internal sealed class RuleLinter(ListStore lists, CounterCache counters, Shop sh
         Diagnostic[] problems =
         [
             .. RuleMatching.Validate(rule, kinds, shop.Description.Events),
+            .. MoneyLiterals.CheckCurrency(condition.When, shop.BaseCurrency) is { } foreign ? new[] { foreign } : [],
             .. CounterMatching.Validate(condition, await counters.ReadAsync(cancellation)),
         ];
         return problems.Length == 0 ? condition : condition with { Rule = null, Diagnostics = problems };

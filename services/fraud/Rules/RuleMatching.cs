@@ -35,9 +35,12 @@ internal static partial class RuleMatching
         .. Braces().Matches(text).Select(match => match.Groups["name"].Value)
             .Where(name => name is not ("value" or "threshold" or "unusual")
                 && RuleSchema.Language.Schema.Find(name) is null)
-            .Select(name => $"There is no {{{name}}}." + (RuleSchema.Language.Schema.FindNearest(name) is { } nearest
-                ? $" Did you mean {{{nearest}}}?"
-                : "")),
+            .Select(name => RuleSchema.Language.Schema.FindNearest(name) switch
+            {
+                null => $"There is no {{{name}}}.",
+                var same when same == name => $"A reason cannot show {{{name}}}. Use the features in its formula.",
+                var nearest => $"There is no {{{name}}}. Did you mean {{{nearest}}}?",
+            }),
     ];
 
     private static IEnumerable<Diagnostic> CheckPart(Expression part, IReadOnlyDictionary<string, string> lists) =>

@@ -127,6 +127,18 @@ internal sealed record FeatureResponse
     /// <summary>A one-sentence description of the feature.</summary>
     public required string Description { get; init; }
 
+    /// <summary>The formula of a named feature, or null if the feature is stored with the decision.</summary>
+    public string? Formula { get; init; }
+
+    public static FeatureResponse From(NamedFeature feature) => new()
+    {
+        Name = feature.Name,
+        Type = RuleSchema.Language.Schema.FindType(feature.Name)!.Value,
+        Unit = RuleSchema.Language.Schema.FindType(feature.Name) == RuleType.Number ? "number" : null,
+        Description = feature.Description,
+        Formula = feature.Formula,
+    };
+
     public static IEnumerable<FeatureResponse> From(CounterSet own) =>
         own.Fields.Select(one => (one.Feature, Type: one.RuleType, Text: one.Description ?? $"Your {one.Type} field."))
             .Concat(own.Counters.Select(one => (one.Feature, Type: RuleType.Number, Text: one.Description)))

@@ -13,11 +13,12 @@ internal static class RuleSchema
 {
     /// <summary>The language that parses and checks payment rules.</summary>
     public static RuleLanguage Language { get; } = new(new FeatureSchema(
-    [
-        .. PaymentVector.Names.Append(PaymentVector.ModelScore).Append(PaymentVector.ModelAnomaly)
-            .Select(name => KeyValuePair.Create(name, RuleType.Number)),
-        .. PaymentFacts.TextNames.Select(name => KeyValuePair.Create(name, RuleType.Text)),
-    ]));
+        [
+            .. PaymentVector.Names.Append(PaymentVector.ModelScore).Append(PaymentVector.ModelAnomaly)
+                .Select(name => KeyValuePair.Create(name, RuleType.Number)),
+            .. PaymentFacts.TextNames.Select(name => KeyValuePair.Create(name, RuleType.Text)),
+        ],
+        NamedFeatures.All.Select(feature => (feature.Name, feature.Formula))));
 
     /// <summary>Returns the language extended with the event counts, fields and counters in an expression.</summary>
     public static RuleLanguage GetLanguage(string text, RuleType result = RuleType.Boolean)
@@ -30,10 +31,8 @@ internal static class RuleSchema
 
         var types = InferTypes(text, result);
         return new RuleLanguage(new FeatureSchema(
-        [
-            .. Language.Schema.Features.Select(feature => KeyValuePair.Create(feature.Name, feature.Type)),
-            .. used.Select(one => KeyValuePair.Create(one.Feature, types.GetValueOrDefault(one, RuleType.Text))),
-        ]));
+            Language.Schema,
+            used.Select(one => KeyValuePair.Create(one.Feature, types.GetValueOrDefault(one, RuleType.Text)))));
     }
 
     /// <summary>Returns the types of an expression's counts, and of the fields whose use determines one.</summary>

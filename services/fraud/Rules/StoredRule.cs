@@ -31,6 +31,9 @@ internal sealed record StoredRule
     /// <summary>The reason that is shown when the rule matches.</summary>
     public required string Text { get; init; }
 
+    /// <summary>What a default rule looks for, in one sentence. Null if the condition is the shop's own.</summary>
+    public string? Description => RuleDescriptions.Find(Code, When);
+
     /// <summary>The reason for creating this version.</summary>
     public required string? Note { get; init; }
 

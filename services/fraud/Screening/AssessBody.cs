@@ -174,7 +174,7 @@ internal sealed class AssessBody
                 {
                     "customerId" or "anonymousId" => Placeholders.IsGuest(text) || Placeholders.IsGuestNumber(text),
                     "cardFingerprint" => PersonalData.IsMaskedCard(text),
-                    "ip" => PersonalData.IsLocalAddress(text),
+                    "ip" => PersonalData.IsLocalAddress(text) || PersonalData.IsPrivateAddress(text),
                     _ => false,
                 });
         }

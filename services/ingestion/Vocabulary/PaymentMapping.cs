@@ -61,7 +61,11 @@ internal sealed class PaymentMapping(
             Fields = PaymentFields.Read(lenient.Value("fields"), personal, (path, problem) =>
                 lenient.Fail(Reasons.PropertyNotKept, path, problem)),
             Succeeded = properties.Flag("succeeded"),
-            Source = envelope.Source,
+
+            // A private address is that of the shop's own server, which all buyers would share.
+            Source = PersonalData.IsPrivateAddress(Fields.ToText(envelope.Context.Value("ip")))
+                ? envelope.Source with { IpHash = null, IpNetworkHash = null }
+                : envelope.Source,
             AttemptedAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,
             Backfill = envelope.Backfill,

@@ -83,7 +83,7 @@ internal static class AudienceEndpoints
     {
         var (traits, _) = await store.ReadFieldsAsync(cancellation);
         var others = await store.ReadGraphAsync(cancellation);
-        var problems = request.Validate(traits, others, needsName: false, out var condition);
+        var problems = request.Validate(traits, others, values.Currency, needsName: false, out var condition);
         if (condition is null)
         {
             return TypedResults.ValidationProblem(problems);
@@ -112,7 +112,7 @@ internal static class AudienceEndpoints
     {
         var (traits, _) = await store.ReadFieldsAsync(cancellation);
         var others = await store.ReadGraphAsync(cancellation);
-        var problems = request.Validate(traits, others, needsName: true, out var condition);
+        var problems = request.Validate(traits, others, values.Currency, needsName: true, out var condition);
         if (condition is null)
         {
             return TypedResults.ValidationProblem(problems);
@@ -160,7 +160,7 @@ internal static class AudienceEndpoints
 
         var (traits, _) = await store.ReadFieldsAsync(cancellation);
         var others = await store.ReadGraphAsync(cancellation);
-        var problems = request.Validate(traits, others, needsName: true, out var condition);
+        var problems = request.Validate(traits, others, values.Currency, needsName: true, out var condition);
         if (condition is null)
         {
             return TypedResults.ValidationProblem(problems);

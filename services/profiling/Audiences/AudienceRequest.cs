@@ -32,13 +32,14 @@ internal sealed record AudienceRequest
 
     /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
     public Dictionary<string, string[]> Validate(
-        string[] traits, AudienceGraph others, bool needsName, out CheckedCondition? valid)
+        string[] traits, AudienceGraph others, string currency, bool needsName, out CheckedCondition? valid)
     {
         var purpose = CleanText.Clean(Purpose)?.ToLowerInvariant();
         var problems = ValidateOtherFields(needsName, purpose);
         valid = null;
         var condition = Condition ?? "";
-        if ((EventFunctions.FindError(condition) ?? others.Resolve(ref condition, Name)) is { } error)
+        if ((MoneyLiterals.CheckCurrency(condition, currency)?.ToString() ?? EventFunctions.FindError(condition)
+            ?? others.Resolve(ref condition, Name)) is { } error)
         {
             problems["condition"] = [error];
             return problems;

@@ -31,7 +31,7 @@ internal static class ValueHints
             $"'{field.Name}' is at most {field.Max}." + (field.Max == 1 ? " Write 0.5 for 50%." : ""),
         NumberLiteral number when !double.IsInteger(number.Value)
             && field.Text.Contains("minor units", StringComparison.Ordinal) =>
-            $"'{field.Name}' is in minor units, such as 4999 for 49.99.",
+            $"'{field.Name}' is in minor units, such as 4999 for 49.99. Or add your currency, as in 49.99 EUR.",
         NumberLiteral number when field is { IsInteger: false, Events.Window.Ages: [var max, ..] }
             && comparison.Operator is ComparisonOperator.Greater or ComparisonOperator.AtLeast
             && number.Value >= max => $"'{field.Name}' looks back only {max} minutes, so it is never higher.",

@@ -4,6 +4,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Rules;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -63,6 +64,7 @@ internal static partial class ExperimentEndpoints
 
     private static async Task<Results<Ok<Experiment>, ValidationProblem, ProblemHttpResult>> PutExperiment(
         ExperimentStore store,
+        Catalogue catalogue,
         RuleStore rules,
         CurrentSettings settings,
         IOptions<RecommendationOptions> options,
@@ -71,7 +73,7 @@ internal static partial class ExperimentEndpoints
         ExperimentPlan plan,
         CancellationToken cancellation)
     {
-        var errors = plan.Validate(options.Value.MaxProductsPerResponse);
+        var errors = plan.Validate(options.Value.MaxProductsPerResponse, catalogue.Currency);
         if (!NamePattern().IsMatch(name))
         {
             errors[nameof(name)] = ["1 to 60 lower-case letters, digits and hyphens, a letter first."];

@@ -64,7 +64,8 @@ internal sealed record ExperimentPlan
 
     /// <summary>Returns the validation errors by JSON path.</summary>
     /// <param name="maxCount">The maximum number of products in a response.</param>
-    public Dictionary<string, string[]> Validate(int maxCount)
+    /// <param name="currency">The currency of prices, or null if it is unknown.</param>
+    public Dictionary<string, string[]> Validate(int maxCount, string? currency = null)
     {
         var errors = new Dictionary<string, string[]>();
         errors.CheckText("placement", Placement);
@@ -78,7 +79,7 @@ internal sealed record ExperimentPlan
             errors["metric"] = [$"One of: {string.Join(", ", VisitorMetrics.Names)}."];
         }
 
-        ValidateArms(errors, maxCount);
+        ValidateArms(errors, maxCount, currency);
         foreach (var (index, rail) in GuardRails.Index())
         {
             if (!GuardRail.Names.Contains(rail.Metric))
@@ -92,7 +93,7 @@ internal sealed record ExperimentPlan
         return errors;
     }
 
-    private void ValidateArms(Dictionary<string, string[]> errors, int maxCount)
+    private void ValidateArms(Dictionary<string, string[]> errors, int maxCount, string? currency)
     {
         if (Arms.Count is < 2 or > MaxArms)
         {
@@ -113,7 +114,7 @@ internal sealed record ExperimentPlan
                 errors[$"arms[{index}].rules"] = [$"At most {RuleSet.MaxRules} numbers, each once."];
             }
 
-            foreach (var (path, reasons) in arm.Settings?.Validate(maxCount) ?? [])
+            foreach (var (path, reasons) in arm.Settings?.Validate(maxCount, currency) ?? [])
             {
                 errors[$"arms[{index}].settings.{path}"] = reasons;
             }

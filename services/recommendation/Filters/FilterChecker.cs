@@ -56,6 +56,7 @@ internal static class FilterChecker
     private static Diagnostic? CheckPrice(Expression field, Expression value, string text) =>
         FilterField.From(field)?.Kind == FieldKind.Price && value is NumberLiteral
         && text.AsSpan(value.Span.Offset, value.Span.Length).Contains('.')
-            ? Diagnostic.At(value.Span, "type", "Prices are whole numbers in minor units, such as 1999 for 19.99.")
+        && !MoneyLiterals.FindAll(text).Any(amount => amount.Span.Offset == value.Span.Offset)
+            ? Diagnostic.At(value.Span, "type", "Add your currency, as in 19.99 EUR, or write minor units: 1999.")
             : null;
 }

@@ -10,7 +10,7 @@ internal static class FilterEndpoints
     public static void MapFilters(this IEndpointRouteBuilder app) =>
         app.MapGet("/v1/filters/validate", ValidateFilter)
             .WithName(nameof(ValidateFilter))
-            .WithParameter("filter", "The expression, such as brand != \"Acme\" and price <= 1999.")
+            .WithParameter("filter", "The expression, such as brand != \"Acme\" and price <= 19.99 GBP.")
             .WithSummary("Checks a filter expression, and counts the products that match it.")
             .RequireScope(Scopes.Ops, Scopes.View, Scopes.Merchandising);
 
@@ -18,7 +18,7 @@ internal static class FilterEndpoints
     {
         var (expression, now) = (FilterExpression.Get(filter), clock.GetUtcNow());
         return new FilterValidation(
-            expression?.Error is { } error ? [error] : [],
+            expression?.FindError(catalogue.Currency) is { } error ? [error] : [],
             [.. expression?.GetWarnings(catalogue.Terms) ?? []],
             expression is { UsesPage: true } ? null : catalogue.Groups.Count(group =>
                 group.Variants.DefaultIfEmpty(group).Any(one => one.Facts is { Master: { } master } facts

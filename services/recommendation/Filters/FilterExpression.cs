@@ -21,10 +21,12 @@ internal sealed class FilterExpression
 
     private readonly List<(FieldTest? Test, FilterField? Field, RuleType Type)> _inputs = [];
     private readonly CompiledRule? _rule;
+    private readonly HashSet<string> _currencies;
 
     private FilterExpression(string text)
     {
         Text = text;
+        _currencies = [.. MoneyLiterals.FindAll(text).Select(amount => amount.Currency)];
         if (FilterChecker.Check(text, out var source) is { } error)
         {
             Error = FilterError.From(error);
@@ -76,6 +78,12 @@ internal sealed class FilterExpression
         var compiled = new FilterExpression(text);
         return text.Length > FilterChecker.Limits.Characters ? compiled : _cache.GetOrAdd(text, compiled);
     }
+
+    /// <summary>Returns why the expression is invalid for prices in a currency, or null if it is valid.</summary>
+    public FilterError? FindError(string? currency) =>
+        Error ?? (currency is not null && _currencies.Count > (_currencies.Contains(currency) ? 1 : 0)
+            ? FilterError.From(MoneyLiterals.CheckCurrency(Text, currency)!)
+            : null);
 
     public IEnumerable<string> GetWarnings(CatalogueTerms terms) => Fields
         .Where(one => one.Kind == FieldKind.Attribute && !terms.Attributes.Contains(one.Attribute))

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Recommendation.Products;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
@@ -47,6 +48,7 @@ internal static partial class PlacementEndpoints
         TypedResults.Ok(await changes.ListAsync("placement", name, MaxVersions, cancellation));
 
     /// <param name="store">The placement store.</param>
+    /// <param name="catalogue">The products.</param>
     /// <param name="current">The current placements.</param>
     /// <param name="options">The configured limits.</param>
     /// <param name="user">The caller.</param>
@@ -58,6 +60,7 @@ internal static partial class PlacementEndpoints
     /// <param name="cancellation">Cancels the request.</param>
     private static async Task<Results<Ok<PlacementVersion>, ValidationProblem, ProblemHttpResult>> PutPlacement(
         PlacementStore store,
+        Catalogue catalogue,
         CurrentSettings current,
         IOptions<RecommendationOptions> options,
         ClaimsPrincipal user,
@@ -66,7 +69,7 @@ internal static partial class PlacementEndpoints
         int? expectedVersion,
         CancellationToken cancellation)
     {
-        var errors = settings.Validate(options.Value.MaxProductsPerResponse);
+        var errors = settings.Validate(options.Value.MaxProductsPerResponse, catalogue.Currency);
         if (!NamePattern().IsMatch(name))
         {
             errors[nameof(name)] = ["1 to 24 lower-case letters, digits and hyphens, a letter first."];

@@ -89,7 +89,8 @@ internal sealed record PlacementSettings
 
     /// <summary>Returns the validation errors by JSON path.</summary>
     /// <param name="maxCount">The maximum number of products in a response.</param>
-    public Dictionary<string, string[]> Validate(int maxCount)
+    /// <param name="currency">The currency of prices, or null if it is unknown.</param>
+    public Dictionary<string, string[]> Validate(int maxCount, string? currency = null)
     {
         var errors = new Dictionary<string, string[]>();
         ValidateSources(errors, "sources", Sources);
@@ -103,7 +104,7 @@ internal sealed record PlacementSettings
         errors.CheckRange("diversity", Diversity, 0, 1);
         errors.CheckRange("exploration", Exploration, 0, 0.5);
         errors.CheckRange("rotation", Rotation, 0, 1);
-        if (FilterExpression.Get(Filter)?.Error is { } error)
+        if (FilterExpression.Get(Filter)?.FindError(currency) is { } error)
         {
             errors["filter"] = [error.ToString()];
         }

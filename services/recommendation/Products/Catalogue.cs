@@ -24,6 +24,9 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
 
     public CatalogueTerms Terms { get; } = new();
 
+    /// <summary>The shop's base currency, or null until a product has a price.</summary>
+    public string? Currency { get; private set; }
+
     /// <summary>The exclusive upper bound of product numbers.</summary>
     public int Count => Volatile.Read(ref _count);
 
@@ -90,6 +93,7 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
             var product = Intern(master.ProductId);
             Terms.Replace(product.IsListed ? product.Facts.Master : null, master);
             product.Facts = ProductFacts.From(ShareStrings(master, product, strings));
+            Currency = master.Currency ?? Currency;
             product.IsListed = true;
             changed.Add(product);
         }

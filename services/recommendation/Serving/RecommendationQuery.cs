@@ -246,7 +246,7 @@ internal readonly struct RecommendationQuery
             PlacementExpression = placement.Filter,
             Page = anchors is [var id, ..] ? FindPage(id, catalogue) : null,
             Error = confidential is null
-                ? expression?.Error ?? placement.Filter?.Error
+                ? expression?.FindError(catalogue?.Currency) ?? placement.Filter?.FindError(catalogue?.Currency)
                 : new FilterError("confidential", ConfidentialAttributes.Describe(confidential)),
         };
     }

@@ -2,9 +2,9 @@ namespace Ecom.Features.Payments;
 
 /// <summary>Learns a shop's baselines from its assessed payments. Not thread-safe.</summary>
 /// <remarks>
-/// An attack must not teach the shop that attacks are normal. So the last day, blocked payments and known frauds are
-/// left out, an hour contributes a limited number of payments, each identifier counts once, the lower median of the
-/// weeks is taken, and the result stays within bounds around the prior.
+/// An attack must not teach the shop that attacks are normal. So the last day, known frauds and stopped payments that
+/// nothing has cleared are left out, an hour contributes a limited number of payments, each identifier counts once, the
+/// lower median of the weeks is taken, and the result stays within bounds around the prior.
 /// </remarks>
 public sealed class BaselineLearner
 {
@@ -24,7 +24,7 @@ public sealed class BaselineLearner
     ];
 
     private readonly Dictionary<long, List<Sample>> _hours = [];
-    private readonly HashSet<string?> _frauds = [];
+    private readonly HashSet<string?> _suspects = [];
 
     /// <summary>Returns the whole hours whose payments are used at a given time. The end is exclusive.</summary>
     public static (DateTimeOffset From, DateTimeOffset To) GetPeriod(DateTimeOffset now)
@@ -50,17 +50,18 @@ public sealed class BaselineLearner
         }
     }
 
-    /// <summary>Leaves out a payment that is known as fraud.</summary>
-    public void Exclude(string paymentId) => _frauds.Add(paymentId);
+    /// <summary>Leaves out a payment that is known as fraud, or was stopped and has not been cleared.</summary>
+    public void Exclude(string paymentId) => _suspects.Add(paymentId);
 
     /// <summary>Returns the baselines at a given time.</summary>
     public Baselines Learn(DateTimeOffset now)
     {
         var (from, to) = GetPeriod(now);
         var (fromMs, toMs) = (from.ToUnixTimeMilliseconds(), to.ToUnixTimeMilliseconds());
-        var weeks = _hours.Values.SelectMany(samples => samples)
+        var bySuspicion = _hours.Values.SelectMany(samples => samples)
             .Where(one => one.Payment.AtMs >= fromMs && one.Payment.AtMs < toMs)
-            .Where(one => one.Payment.IsBlocked != true && !_frauds.Contains(one.Payment.Reference))
+            .ToLookup(one => _suspects.Contains(one.Payment.Reference));
+        var weeks = bySuspicion[false]
             .GroupBy(one => (one.Payment.AtMs - fromMs) / (7 * TimeSpan.MillisecondsPerDay))
             .Select(week => week.ToArray()).ToArray();
         var amounts = weeks.SelectMany(week => week).Select(one => one.Payment)
@@ -74,17 +75,20 @@ public sealed class BaselineLearner
             NewBuyerShare = Math.Clamp(
                 LearnShare(weeks, one => one.IsNewBuyer, Baselines.Prior.NewBuyerShare), 0.1, 0.95),
             MedianAmount = amounts.Length < MinPerWeek ? null : LowerMedian(amounts),
-            Rare = LearnCounts(weeks),
+            Rare = LearnCounts(weeks, [.. bySuspicion[true]]),
         };
     }
 
-    private static Dictionary<string, double> LearnCounts(Sample[][] weeks)
+    private static Dictionary<string, double> LearnCounts(Sample[][] weeks, Sample[] suspects)
     {
         var rare = new Dictionary<string, double>();
         foreach (var counts in _counts.Index().GroupBy(one => one.Item.Row.Identifier))
         {
-            var identifiers = Array.ConvertAll(
-                weeks, week => week.ToLookup(one => PaymentSignals.FindId(one.Payment, counts.Key)));
+            // An attack's first payments are allowed. If they counted, each round of learning would allow one more.
+            var attacked = suspects.Select(one => PaymentSignals.FindId(one.Payment, counts.Key)).ToHashSet();
+            var identifiers = Array.ConvertAll(weeks, week => week
+                .GroupBy(one => PaymentSignals.FindId(one.Payment, counts.Key))
+                .Where(one => !attacked.Contains(one.Key)).ToArray());
             foreach (var (index, (row, at)) in counts)
             {
                 var prior = row.Priors[at];

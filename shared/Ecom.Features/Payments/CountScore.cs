@@ -72,7 +72,7 @@ internal static class CountScore
         }
 
         // A regular's many payments do not explain many cards, but those of a store's many buyers do.
-        var variety = Math.Max(own.EstablishedBuyers, own.CountSettled(counted));
+        var variety = Math.Max(own.EstablishedBuyers, own.OpenHolds > 0 ? 0 : own.CountSettled(counted));
         return variety < MinEstablished ? 0
             : variety < SignalDefinitions.MaxFirstBuyers ? Math.Min(payments, variety)
             : payments;

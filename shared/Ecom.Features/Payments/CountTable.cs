@@ -92,6 +92,9 @@ public static class CountTable
     internal static readonly Counted Addresses = new("addresses", "delivery address was used",
         "delivery addresses were used", EventField.Address, [2, 2.5, 4]);
 
+    internal static readonly Counted Cardholders = new("cardholders", "billing address or bank was used",
+        "billing addresses or banks were used", EventField.Cardholder, [2, 2.5, 3]);
+
     internal static readonly Counted Spellings = new("spellings", "spelling was used", "spellings were used",
         EventField.Email, [1.5, 1.5, 2]);
 
@@ -131,11 +134,11 @@ public static class CountTable
     public static IReadOnlyList<Identifier> Identifiers { get; } =
     [
         new("customer", EntityKind.Customer, "with this account", _month,
-            [Cards, Devices, Addresses, GiftPayments, .. _attempts]),
+            [Cards, Cardholders, Devices, Addresses, GiftPayments, .. _attempts]),
         new("card", EntityKind.Card, "with this card", _month,
             [Buyers, Devices, Addresses, GiftPayments, .. _attempts]),
         new("mailbox", EntityKind.Email, "with this mailbox", _month,
-            [Cards, Buyers, Devices, Spellings, GiftPayments, .. _attempts]),
+            [Cards, Cardholders, Buyers, Devices, Spellings, GiftPayments, .. _attempts]),
         new("phone", EntityKind.Phone, "with this phone number", _month, [Cards, Buyers, Devices, .. _attempts]),
         new("address", EntityKind.Address, "with this delivery address", _month, [Cards, Buyers, Devices, .. _attempts])
         {
@@ -146,7 +149,8 @@ public static class CountTable
         {
             Tolerance = 1.5,
         },
-        new("network", EntityKind.IpNetwork, "from this network", _day, _wide),
+        new("network", EntityKind.IpNetwork, "from this network", _day,
+            [.. _wide, GiftPayments with { Priors = [1.5, 1.5, 1.5] }]),
         new("card_range", EntityKind.CardRange, "in this card range", _day, _wide),
         new("shop", EntityKind.Shop, "across the shop", _day,
             [Failures with { Priors = [2, 3, 4] }, NewBuyers, GiftPayments])

@@ -59,7 +59,8 @@ public static class FraudFeatures
     /// <summary>The definitions that are updated by a payment's outcome.</summary>
     /// <remarks>The bank's checks can come with the attempt too. As distinct counts, they count once.</remarks>
     public static FeatureSet Outcomes { get; } = new(Set.Definitions.Where(one =>
-        Filters(one, EventField.Succeeded, EventField.CheckFailed, EventField.Authentication, EventField.EarnsTrust)));
+        Filters(one, EventField.Succeeded, EventField.CheckFailed, EventField.Authentication, EventField.EarnsTrust)
+        || Filters(one, EventField.DeclinedAsFraud)));
 
     /// <summary>Returns all definitions, followed by counts of the shop's custom events.</summary>
     public static FeatureSet With(IReadOnlyCollection<string> events)

@@ -64,6 +64,12 @@ internal sealed class IdentifierHistory
 
     public double EstablishedBuyers { get; private set; }
 
+    /// <summary>The buyers, of any age, who paid with it without being stopped.</summary>
+    public double AllowedBuyers => IsReputable ? Math.Min(FirstBuyers?.Members.Count ?? 0, Accepted) : 0;
+
+    /// <summary>Whether nothing shows that its past is that of the payment's buyer.</summary>
+    public bool IsUnproven { get; private set; }
+
     /// <summary>The recent purchases that were stopped since one was last authenticated or found genuine.</summary>
     public double OpenHolds { get; private set; }
 
@@ -72,6 +78,40 @@ internal sealed class IdentifierHistory
 
     public bool HasThisOrder =>
         _payment.Order is not null && _state?.HasSeen(_features["purchases"][^1], _payment) == true;
+
+    private PartialAggregate? FirstBuyers =>
+        _features.GetValueOrDefault("first_buyers") is [var feature] ? _state?.PartialAt(feature.Slot) : null;
+
+    /// <summary>Returns whether one of its buyers paid with another identifier over a day ago.</summary>
+    public bool SharesBuyerWith(IdentifierHistory? other) =>
+        FirstBuyers is { } own && other is { Accepted: > 0, FirstBuyers: { } theirs } && theirs.Members.Any(buyer =>
+            own.Members.ContainsKey(buyer.Key) && _payment.AtMs - Aggregator.Mirror(buyer.Value) >= DayMs);
+
+    /// <summary>Withdraws the trust that its past has earned. Its counts, holds and frauds remain.</summary>
+    public void Distrust() => (IsUnproven, Accepted, Settled, AgeDays, EstablishedBuyers) = (true, 0, 0, 0, 0);
+
+    /// <summary>Treats the payment's buyer as somebody who has not used it before.</summary>
+    public void ForgetBuyer() => KnownDays = 0;
+
+    /// <summary>Counts the shop's other new buyers who tried about this small amount, and those declined.</summary>
+    public (double Buyers, double Declined) CountSimilar()
+    {
+        if (SmallAttempt.From(_payment) is not { } own)
+        {
+            return (double.NaN, double.NaN);
+        }
+
+        var (attempts, margin) = (_features["small_attempts"][0], _payment.SmallAmount / 10);
+        var declines = _state?.PartialAt(_features["small_declines"][0].Slot)?.Members;
+        var recent = _state?.Seen(attempts, _payment.AtMs - (long)attempts.Window.TotalMilliseconds, _payment.AtMs);
+        var isDeclined = (
+            from member in recent ?? []
+            let other = SmallAttempt.Parse(member.Key)
+            where other.Tag != own.Tag && other.IsLike(own, margin)
+            group member.Key by other.Tag into buyer
+            select buyer.Any(attempt => declines?.ContainsKey(attempt) == true)).ToArray();
+        return (isDeclined.Length, isDeclined.Count(one => one));
+    }
 
     /// <summary>Reads a feature without the payment. Other payments of the same instant count.</summary>
     public double Count(string name, TimeSpan window) => _state?.Number(Get(name, window), _payment.AtMs) ?? 0;
@@ -90,7 +130,7 @@ internal sealed class IdentifierHistory
     /// <summary>Returns the share of the recent purchases that a feature counts, or NaN if there are none.</summary>
     public double GetShare(string name)
     {
-        if (_state is null)
+        if (_state is null || IsUnproven)
         {
             return double.NaN;
         }
@@ -192,8 +232,7 @@ internal sealed class IdentifierHistory
 
     private void ReadFirstBuyers()
     {
-        if (_features.GetValueOrDefault("first_buyers") is not [var feature]
-            || _state?.PartialAt(feature.Slot) is not { } partial)
+        if (FirstBuyers is not { } partial)
         {
             return;
         }

@@ -67,6 +67,7 @@ public static class PaymentSignals
             context.Histories[(int)identifier.Kind] = new IdentifierHistory(identifier, payment, before);
         }
 
+        DistrustTypedDetails(context);
         var next = 0;
         foreach (var column in _columns)
         {
@@ -92,6 +93,24 @@ public static class PaymentSignals
     // A guest's browser stands in for the account.
     internal static string? FindId(ShopEvent payment, Identifier identifier) =>
         payment.EntityId(identifier.Kind) ?? (identifier.Kind == EntityKind.Customer ? payment.Anonymous : null);
+
+    // Anybody can type a customer's e-mail and billing address, so their past counts only beside other proof.
+    private static void DistrustTypedDetails(Context context)
+    {
+        var (address, isShipped) = (context[EntityKind.Address], context.Payment.ShippingAddress is not null);
+        if (context[EntityKind.Email] is not { AgeDays: >= 1 } mailbox || IsReturning(context[EntityKind.Customer])
+            || mailbox.SharesBuyerWith(context[EntityKind.Card]) || mailbox.SharesBuyerWith(context[EntityKind.Device])
+            || (isShipped && !(context.Payment.GiftCards > 0) && mailbox.SharesBuyerWith(address)))
+        {
+            return;
+        }
+
+        mailbox.Distrust();
+        foreach (var history in context.Histories)
+        {
+            history?.ForgetBuyer();
+        }
+    }
 
     // Writes the values in the order of Describe, and returns their number.
     private static int FillRow(Context context, CountRow row, bool[] isColumn, Span<double> values)
@@ -142,6 +161,12 @@ public static class PaymentSignals
             context => PaymentRisk.Is(PaymentRisk.Known(context.Payment.AddressCheck), "partial")),
         new(new("is_declined", Flag, "The bank declined this payment", IsDetail: true),
             context => ToNumber(!context.Payment.Succeeded)),
+        new(new("declined_as_fraud", Flag, "The bank declined this card as lost, stolen or fraud", IsDetail: true),
+            context => ToNumber(context.Payment.DeclinedAsFraud)),
+        new(new("provider_risk_elevated", Flag, "The payment provider rates the risk as elevated", IsDetail: true),
+            context => PaymentRisk.Is(context.Payment.ProviderRisk, "elevated")),
+        new(new("provider_risk_highest", Flag, "The payment provider rates the risk as highest", IsDetail: true),
+            context => PaymentRisk.Is(context.Payment.ProviderRisk, "highest")),
         new(new("email_is_disposable", Flag, "The e-mail address is disposable"),
             context => ToNumber(context.Payment.EmailIsDisposable)),
         new(new("ip_is_proxy", Flag, "The IP address belongs to a proxy, VPN or hosting provider"),
@@ -163,6 +188,12 @@ public static class PaymentSignals
         new(new("order_is_repeated", Flag, "This card or account was already charged for this order"), context =>
             ToNumber(context[EntityKind.Card]?.HasThisOrder == true
                 || context[EntityKind.Customer]?.HasThisOrder == true)),
+        new(new("shop_similar_buyers", "number", "Other new buyers who tried about this small amount", IsDetail: true),
+            context => context.Shop.CountSimilar().Buyers),
+        new(new("shop_similar_declines", "number", "Other new buyers who were declined for about this small amount"),
+            context => context.Shop.CountSimilar().Declined),
+        new(new("ip_allowed_buyers", "number", "Buyers from this IP address who were not stopped", IsDetail: true),
+            context => context[EntityKind.Ip]?.AllowedBuyers ?? double.NaN),
         new(new("shop_outage", Share, "Share of returning buyers' recent payments that were declined"), context =>
             context.Shop.Identifier.Windows.Take(2).Max(window => GetOutage(context.Shop, window))),
     ];
@@ -183,6 +214,8 @@ public static class PaymentSignals
 
         yield return Create("settled_payments", "number", $"Undisputed payments {phrase} over {days} days ago",
             own => own.Settled);
+        yield return Create("fraud_declines", "number", $"Payments {phrase} declined as stolen or fraud within a week",
+            own => own.Count("fraud_declines", SignalDefinitions.FraudDeclineLasts));
         yield return Create("authenticated_share", Share, $"Share of recent purchases {phrase} that passed 3-D Secure",
             own => own.GetShare("authenticated"));
         if (kind is not (EntityKind.Customer or EntityKind.Email))

@@ -12,6 +12,12 @@ internal static class SignalDefinitions
     /// <summary>How long a stopped payment counts against the next ones.</summary>
     public static readonly TimeSpan HoldLasts = TimeSpan.FromDays(3);
 
+    /// <summary>How long a card that was declined as stolen counts against the next payments.</summary>
+    public static readonly TimeSpan FraudDeclineLasts = TimeSpan.FromDays(7);
+
+    // Every payment reads the shop's state, so it keeps only the newest.
+    private const int MaxSmallAttempts = 16;
+
     public static IEnumerable<FeatureDefinition> Create() =>
     [
         .. CountTable.Rows.Select(row => row.Definition),
@@ -42,6 +48,10 @@ internal static class SignalDefinitions
         if (identifier.Kind == EntityKind.Shop)
         {
             yield return Define(identifier, CountTable.GiftPayments, identifier.Memory);
+            var small = Define(identifier, "small_attempts", "Small payments.", EventField.SmallAttempt, windows[^1]);
+            small = small with { MaxMembers = MaxSmallAttempts };
+            yield return small;
+            yield return small with { Name = "shop_small_declines", Filter = [CountTable.Failures.Filter!] };
         }
     }
 
@@ -50,7 +60,11 @@ internal static class SignalDefinitions
         TimeSpan[] windows = [SettledAfter, identifier.Memory];
         yield return Define(identifier, CountTable.Payments, windows);
         yield return Define(identifier, CountTable.Failures, windows);
-        yield return Define(identifier, "blocked", "Blocked payments.", null, windows) with
+        yield return Define(identifier, "fraud_declines", "Fraud declines.", EventField.Payment, FraudDeclineLasts) with
+        {
+            Filter = [new(EventField.DeclinedAsFraud, "true")],
+        };
+        yield return Define(identifier, "blocked", "Blocked payments and card verifications.", null, windows) with
         {
             Filter = [new(EventField.IsBlocked, "true")],
         };

@@ -56,9 +56,9 @@ internal sealed class TypeChecker(FeatureSchema schema)
 
     private RuleType? CheckFeature(FeatureReference feature)
     {
-        if (schema.Find(feature.Name) is { } slot)
+        if (schema.FindType(feature.Name) is { } type)
         {
-            return slot.Type;
+            return type;
         }
 
         var nearest = schema.FindNearest(feature.Name) is { } name ? $" Did you mean '{name}'?" : "";

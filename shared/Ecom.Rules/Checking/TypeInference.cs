@@ -64,7 +64,7 @@ public sealed class TypeInference
     private RuleType? FindType(Expression part) => (part, GetSignature(part)) switch
     {
         _ when Measure.Read(part) is { } measure => _types.TryGetValue(measure, out var type) ? type : null,
-        (FeatureReference feature, _) => _schema.Find(feature.Name)?.Type,
+        (FeatureReference feature, _) => _schema.FindType(feature.Name),
         (Call call, Signature.Alike) => FindType(call.Arguments),
         (Call call, Signature.Choice) => FindType(call.Arguments.Skip(1)),
         (TextLiteral, _) => RuleType.Text,

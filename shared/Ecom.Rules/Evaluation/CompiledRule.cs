@@ -16,11 +16,11 @@ public sealed class CompiledRule
         var compiler = new Compiler(schema, types);
         Expression = expression;
         Cost = cost;
-        Features = [.. GetNames(expression).Distinct(StringComparer.Ordinal)];
-        Lists = [.. Parts.OfType<Membership>().Select(part => part.List).OfType<string>().Distinct()];
         _schema = schema;
+        Features = [.. GetNames(Expand(expression))];
+        Lists = [.. Expand(expression).OfType<Membership>().Select(part => part.List).OfType<string>().Distinct()];
         _root = compiler.Number(expression);
-        _conditions = [.. GetConditions(expression).Select(part => Condition.Create(part, compiler, types))];
+        _conditions = [.. GetConditions(expression).Select(part => CreateCondition(part, compiler, types))];
     }
 
     /// <summary>The schema that the rule was compiled for.</summary>
@@ -35,7 +35,7 @@ public sealed class CompiledRule
     /// <summary>The maximum cost of an evaluation.</summary>
     public RuleCost Cost { get; }
 
-    /// <summary>The distinct features that the rule uses.</summary>
+    /// <summary>The distinct supplied features that the rule uses, directly or through computed ones.</summary>
     public IReadOnlyList<string> Features { get; }
 
     /// <summary>The distinct lists that the rule uses.</summary>
@@ -63,8 +63,9 @@ public sealed class CompiledRule
         var results = new Dictionary<Expression, bool?>(ReferenceEqualityComparer.Instance);
         foreach (var condition in _conditions)
         {
-            results[condition.Source] =
-                GetNames(condition.Source).All(isKnown) ? condition.Node.Evaluate(vector) == 1 : null;
+            results[condition.Source] = condition.Named is { } named ? named.Matches(vector, isKnown)
+                : GetNames(Expand(condition.Source)).All(isKnown) ? condition.Node.Evaluate(vector) == 1
+                : null;
         }
 
         return Combine(Expression);
@@ -87,6 +88,11 @@ public sealed class CompiledRule
     {
         foreach (var condition in _conditions)
         {
+            if (condition.Named?.Measure(vector) is { } inner)
+            {
+                return inner;
+            }
+
             if (condition.Left is { } left && condition.Right is { } right && condition.Node.Evaluate(vector) == 1)
             {
                 return (left.Evaluate(vector), right.Evaluate(vector));
@@ -104,9 +110,11 @@ public sealed class CompiledRule
         foreach (var condition in _conditions)
         {
             var features = new List<ExplainedFeature>();
-            foreach (var name in GetNames(condition.Source).Distinct(StringComparer.Ordinal))
+            foreach (var name in GetNames(HostCalls.Flatten(condition.Source).Concat(Expand(condition.Source))))
             {
-                features.Add(ExplainFeature(_schema.Find(name)!.Value, vector));
+                features.Add(_schema.Find(name) is { } slot
+                    ? ExplainFeature(slot, vector)
+                    : ExplainFormula(name, vector));
             }
 
             conditions.Add(new ExplainedCondition
@@ -139,17 +147,28 @@ public sealed class CompiledRule
         _ => [expression],
     };
 
-    private static IEnumerable<string> GetNames(Expression expression) =>
-        HostCalls.Flatten(expression).Select(HostCalls.GetFeature).OfType<string>();
+    private static IEnumerable<string> GetNames(IEnumerable<Expression> parts) =>
+        parts.Select(HostCalls.GetFeature).OfType<string>().Distinct(StringComparer.Ordinal);
 
-    private sealed record Condition(Expression Source, NumberNode Node, NumberNode? Left, NumberNode? Right)
-    {
-        public static Condition Create(
-            Expression source, Compiler compiler, IReadOnlyDictionary<Expression, RuleType> types) =>
-            source is Comparison comparison && types[comparison.Left] == RuleType.Number
-                ? new Condition(
-                    source, compiler.Number(source), compiler.Number(comparison.Left),
-                    compiler.Number(comparison.Right))
-                : new Condition(source, compiler.Number(source), null, null);
-    }
+    // Returns the nodes in pre-order, with those of its formula in place of each computed feature.
+    private IEnumerable<Expression> Expand(Expression expression) => HostCalls.Flatten(expression)
+        .SelectMany(part => _schema.FindFormula(part) is { } formula ? Expand(formula.Expression) : [part]);
+
+    private CompiledRule Compile(Formula formula) => new(formula.Expression, _schema, formula.Types, default);
+
+    private ExplainedFeature ExplainFormula(string name, in FeatureVector vector) =>
+        new() { Name = name, Number = FiniteOrNull(Compile(_schema.FindFormula(name)!).Compute(vector)), Text = null };
+
+    private Condition CreateCondition(
+        Expression source, Compiler compiler, IReadOnlyDictionary<Expression, RuleType> types) =>
+        source is Comparison sides && types[sides.Left] == RuleType.Number
+            ? new(source, compiler.Number(source), compiler.Number(sides.Left), compiler.Number(sides.Right))
+            : new(source, compiler.Number(source), Named: _schema.FindFormula(source) is { } one ? Compile(one) : null);
+
+    private sealed record Condition(
+        Expression Source,
+        NumberNode Node,
+        NumberNode? Left = null,
+        NumberNode? Right = null,
+        CompiledRule? Named = null);
 }

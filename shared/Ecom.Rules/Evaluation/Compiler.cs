@@ -12,6 +12,8 @@ internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Express
     {
         NumberLiteral literal => new ConstantNode(literal.Value),
         BooleanLiteral literal => new ConstantNode(literal.Value ? 1 : 0),
+        FeatureReference feature when schema.FindFormula(feature) is { } formula =>
+            new Compiler(schema, formula.Types).Number(formula.Expression),
         FeatureReference feature => Feature(schema.Find(feature.Name)!.Value),
         Negation negation => new NegationNode(Number(negation.Operand)),
         Arithmetic arithmetic => new ArithmeticNode(

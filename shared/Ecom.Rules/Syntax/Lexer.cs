@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Ecom.Rules.Syntax;
 
@@ -68,7 +69,9 @@ internal sealed class Lexer(string text)
 
         if (char.IsAsciiDigit(first) || first == '.')
         {
-            return ReadNumber();
+            return MoneyLiterals.Pattern().Match(text, _position) is { Success: true } money
+                ? ReadMoney(money)
+                : ReadNumber();
         }
 
         if (first == '"')
@@ -100,7 +103,7 @@ internal sealed class Lexer(string text)
         '×' or '·' => " Write '*'.",
         '÷' or ':' => " Write '/'.",
         '%' => " Write a share as a number: 0.2 for 20 %.",
-        '$' or '£' or '€' => " Write amounts without a currency, in its smallest unit.",
+        '$' or '£' or '€' or '¥' or '₹' => " Write the currency's code after the amount, as in 19.99 EUR.",
         ';' => " A rule is one condition: join several by 'and' or 'or'.",
         _ => "",
     };
@@ -137,6 +140,30 @@ internal sealed class Lexer(string text)
 
         _tokens.Add(new Token(TokenKind.Number, "", number, Here(length)));
         _position = end;
+        return null;
+    }
+
+    private Diagnostic? ReadMoney(Match money)
+    {
+        var (currency, span) = (money.Groups["code"].Value.ToUpperInvariant(), Here(money.Length));
+        var digits = MoneyLiterals.GetDigits(currency);
+        var major = decimal.Parse(money.Groups["amount"].ValueSpan, CultureInfo.InvariantCulture);
+
+        // Even zeros are refused, because 1.000 EUR is a thousand in much of Europe.
+        if (major.Scale > digits)
+        {
+            return Diagnostic.At(
+                span, "syntax", $"{currency} has {digits} decimal places. Write amounts without thousands separators.");
+        }
+
+        // In a list, 1,000 EUR would otherwise be read as two values.
+        if (text.AsSpan(0, _position) is [.., >= '0' and <= '9', ','])
+        {
+            return Diagnostic.At(span, "syntax", $"Write amounts without commas, as in 1299.50 {currency}.");
+        }
+
+        _tokens.Add(new Token(TokenKind.Number, currency, (double)(major * (decimal)Math.Pow(10, digits)), span));
+        _position += money.Length;
         return null;
     }
 

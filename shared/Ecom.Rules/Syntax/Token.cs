@@ -11,7 +11,7 @@ internal enum TokenKind
 
 /// <summary>A token of a rule.</summary>
 /// <param name="Kind">The kind of token.</param>
-/// <param name="Value">The name, symbol or text content. Empty for numbers.</param>
+/// <param name="Value">The name, symbol or text content. For a number, its currency if it has one.</param>
 /// <param name="Number">The value of a number token.</param>
 /// <param name="Span">The position in the text.</param>
 internal readonly record struct Token(TokenKind Kind, string Value, double Number, SourceSpan Span)

@@ -19,6 +19,10 @@ public sealed class PersonalData(byte[] key)
     private const string SealMark = "sealed:";
     private const int HashBytes = 16;
 
+    private static readonly IPNetwork[] _privateNetworks = Array.ConvertAll(
+        ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "169.254.0.0/16", "fc00::/7", "fe80::/10"],
+        (string network) => IPNetwork.Parse(network));
+
     /// <summary>Computes the keyed hash of a cleaned value.</summary>
     public string Hash(PersonalKind kind, string value)
     {
@@ -174,6 +178,10 @@ public sealed class PersonalData(byte[] key)
         return ParseAddress(text) is { } address && (IPAddress.IsLoopback(address)
             || address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any));
     }
+
+    /// <summary>Returns whether a text is an address of a private network, as a proxy or container has.</summary>
+    public static bool IsPrivateAddress(string? text) => text is not null && ParseAddress(text) is { } address
+        && Array.Exists(_privateNetworks, network => network.Contains(address));
 
     /// <summary>Returns whether a text is a masked card number, such as "**** 1111" or "411111xxxxxx1111".</summary>
     public static bool IsMaskedCard(string text)

@@ -15,6 +15,9 @@ public sealed record Family(string Name, bool IsAttack)
     /// <summary>Whether the family must not be used to choose rules or settings.</summary>
     public bool IsHeldOut { get; init; }
 
+    /// <summary>The connector that reports the payments, or null if the shop's checkout does.</summary>
+    public Connector? Connector { get; init; }
+
     internal Interval Payments { get; init; } = 1;
 
     internal Interval MinutesApart { get; init; } = (2, 240);

@@ -26,6 +26,7 @@ internal sealed class Scene
 
         (_family, Random) = (family, random);
         _integration = family.Integrations is null ? Integration.Draw(random) : random.Pick(family.Integrations);
+        _integration = family.Connector?.Replace(_integration) ?? _integration;
         _age = random.Pick(family.Accounts);
         _foreign = random.Pick(family.Foreign);
         _changes = AddSome(family.Changes, family.MayChange);

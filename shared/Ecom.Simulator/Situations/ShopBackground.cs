@@ -17,8 +17,10 @@ public static class ShopBackground
 
     /// <summary>Returns two months of payments by guests, regulars, households and colleagues.</summary>
     /// <param name="seed">The seed of the run.</param>
-    public static IEnumerable<StagedPayment> CreateHistory(int seed)
+    /// <param name="connector">The connector that reports them, or null if the checkout does.</param>
+    public static IEnumerable<StagedPayment> CreateHistory(int seed, Connector? connector = null)
     {
+        var shop = connector?.Replace(_integration) ?? _integration;
         var (random, known) = (new RandomStream(seed, "background"), new List<Shopper>());
         Shopper[] places = [.. Enumerable.Range(0, 15).Select(_ => Shopper.Create(random, "GB"))];
         for (var index = 0; index < Days * PaymentsPerDay; index++)
@@ -29,12 +31,12 @@ public static class ShopBackground
             var payer = known[^1]
                 .Take(Maybe(random, Ip, 0.4) | Maybe(random, Shipping, 0.1), Shopper.Create(random, "GB"))
                 .Take(Maybe(random, Ip, 0.04) | Maybe(random, Shipping, 0.03), random.Pick(places));
-            var payment = Pay(random, payer, at, BankOdds.Cardholder, _integration);
+            var payment = Pay(random, payer, at, BankOdds.Cardholder, shop);
             yield return payment with { BuysGiftCard = random.Chance(0.02) };
             if (!payment.Bank.Succeeded && random.Chance(0.7))
             {
                 payer = payer.Take(Maybe(random, PaymentCard, 0.4), Shopper.Create(random, "GB"));
-                var retry = Pay(random, payer, at.AddMinutes(1), BankOdds.Cardholder, _integration);
+                var retry = Pay(random, payer, at.AddMinutes(1), BankOdds.Cardholder, shop);
                 yield return retry with { OrderId = payment.OrderId, Amount = payment.Amount };
             }
         }
@@ -46,11 +48,12 @@ public static class ShopBackground
     {
         var first = situation.First(payment => payment.IsEvaluated);
         var (random, from) = (new RandomStream(0, first.PaymentId), first.At.AddHours(-1));
+        var shop = first.Integration.Fields is null ? _integration : first.Integration;
         var span = situation[^1].At - from;
         for (var left = Math.Min(MaxConcurrentPayments, (int)(span.TotalDays * PaymentsPerDay)); left > 0; left--)
         {
             var at = from + (span * random.Uniform());
-            yield return Pay(random, NextCustomer(random, []), at, BankOdds.Cardholder, _integration);
+            yield return Pay(random, NextCustomer(random, []), at, BankOdds.Cardholder, shop);
         }
     }
 

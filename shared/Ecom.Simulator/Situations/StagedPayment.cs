@@ -72,6 +72,7 @@ public sealed record StagedPayment
             ("succeeded", bank?.Succeeded), ("avsResult", bank?.AvsResult),
             ("cvcResult", bank?.CvcResult), ("threeDsResult", bank?.ThreeDsResult),
         ];
-        return fields.Where(pair => pair.Value is not null).ToDictionary(pair => pair.Name, pair => pair.Value!);
+        return fields.Where(pair => pair.Value is not null && Integration.Fields?.Contains(pair.Name) != false)
+            .ToDictionary(pair => pair.Name, pair => pair.Value!);
     }
 }

@@ -61,6 +61,9 @@ internal sealed record Integration
 {
     public Details Omits { get; init; }
 
+    /// <summary>The only fields that reach Ecom, or null if the shop's own code sends the payment.</summary>
+    public IReadOnlyList<string>? Fields { get; init; }
+
     public bool SendsCountries { get; init; } = true;
 
     public bool SendsChecks { get; init; } = true;

@@ -31,7 +31,10 @@ public sealed class FraudRuleTests(DemoShop shop)
         await author.Button("Save draft").ClickAsync();
         await author.SeeAsync("Correct the condition first.");
         await author.CheckLayoutAsync("fraud-rule-editor");
-        await author.FillAsync("Condition", $"device == \"{_name}\" and 1 <");
+        await author.FillAsync("Condition", "amount > 500 USD");
+        await author.SeeAsync("the shop's currency, GBP");
+        await author.FillAsync(
+            "Condition", $"device == \"{_name}\" and not passed_3ds and amount < 25.01 GBP and 24.99 GBP <");
         await author.Button("amount").ClickAsync();
         await author.SeeAsync("The condition is valid.");
         await author.Page.GetByLabel("Action", new() { Exact = true }).SelectOptionAsync("Block");
@@ -64,6 +67,22 @@ public sealed class FraudRuleTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task A_default_rule_leads_with_a_sentence_and_its_results()
+    {
+        await _analyst.PostAsync(
+            "fraud", "/v1/assess", new { paymentId = _name, amount = 2500, currency = "GBP", cvcResult = "mismatch" });
+        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules");
+        await tab.Card("Bank and provider").GetByText("Bank code mismatch").ClickAsync();
+
+        await tab.SeeAsync("security code is wrong. Adds graded points.");
+        await tab.SeeAsync("Matched in 30 days");
+        await Expect(tab.Page.Locator("pre").First).ToBeHiddenAsync();
+        await tab.Page.Locator("summary", new() { HasText = "Formula" }).ClickAsync();
+        await tab.SeeAsync("The buyer used this card two or more days ago.");
+        await tab.CheckLayoutAsync("fraud-default-rule");
+    }
+
+    [Fact]
     public async Task A_rule_can_have_points_and_a_group()
     {
         await _analyst.PostAsync("fraud", "/v1/rules", Draft);
@@ -78,7 +97,7 @@ public sealed class FraudRuleTests(DemoShop shop)
         await tab.Button("Save draft").ClickAsync();
 
         await tab.SeeAsync("log(amount)", tab.Card("Version 2"));
-        await tab.SeeAsync("log(amount)", tab.Card("Versions"));
+        await tab.SeeAsync("Adds graded points.", tab.Card("Versions"));
         var rule = (await _analyst.GetAsync("fraud", $"/v1/rules/{_name}/versions/2"))["rule"]!;
         Assert.Equal(("known_devices", "Score"), ((string?)rule["group"], (string?)rule["action"]));
     }

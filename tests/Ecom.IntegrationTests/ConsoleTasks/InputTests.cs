@@ -41,13 +41,13 @@ public sealed class InputTests(DemoShop shop)
     }
 
     [Fact]
-    public async Task A_rule_with_an_amount_in_pounds_is_rejected()
+    public async Task A_rule_with_pounds_but_no_currency_is_rejected()
     {
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules/large_order_from_new_customer?edit=1");
         await tab.FillAsync("Condition", "amount > 300.50");
         await tab.Button("Save draft").ClickAsync();
 
-        await tab.SeeAsync("Write £300.50 as 30050.");
+        await tab.SeeAsync("Add the currency: 300.50 GBP.");
     }
 
     [Theory]

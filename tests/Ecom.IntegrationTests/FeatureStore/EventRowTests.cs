@@ -22,7 +22,7 @@ public sealed class EventRowTests(FeatureStoreFixture fixture)
     private static readonly string[] _onlyForFraud =
     [
         "Mailbox", "Phone", "NormalizedBillingAddress", "NormalizedShippingAddress", "EmailIsDisposable", "IpIsProxy",
-        "IsNewBuyer", "IsFamiliar", "IsBlocked", "IsStopped",
+        "IsNewBuyer", "IsFamiliar", "IsBlocked", "IsStopped", "ProviderRisk", "DeclinedAsFraud",
     ];
 
     [Fact]

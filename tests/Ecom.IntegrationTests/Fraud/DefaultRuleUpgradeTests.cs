@@ -79,6 +79,30 @@ public sealed class DefaultRuleUpgradeTests(Backends backends) : IClassFixture<B
             DefaultRules.Create().Keys.Except(released.Keys).Order(), (await ReadActiveAsync(fraud)).Keys.Order());
     }
 
+    [Fact]
+    public async Task Unedited_graded_defaults_get_the_new_formulas_and_the_teams_rules_stay()
+    {
+        const string Downgrade = """
+            delete from rules where points is not null and not @released::jsonb ? code;
+            update rules set expression = value ->> 'When', points = value ->> 'Points'
+            from jsonb_each(@released::jsonb) where key = code;
+            update rules set author = 'one', approver = 'other' where code = 'customer_takeover';
+            update rules set state = 'retired', retired_by = 'one', retired_at = now() where code = 'ip_many_cards';
+            """;
+        var released = await File.ReadAllTextAsync(
+            Path.Combine(Repository.Root, "tests/Ecom.UnitTests/Fraud/released-graded-rules.json"));
+        var expected = GradedRules.Create().Where(rule => rule.Key != "ip_many_cards")
+            .ToDictionary(rule => rule.Key, rule => rule.Value.ToDefinition());
+        expected["customer_takeover"] =
+            JsonNode.Parse(released)!["customer_takeover"].Deserialize<RuleOptions>()!.ToDefinition();
+        await using var fraud = await UpgradeAsync([], "select 1", []);
+        await using var connection = await fraud.Services.GetRequiredService<NpgsqlDataSource>().OpenConnectionAsync();
+
+        await connection.ExecuteAsync(Downgrade, new { released });
+
+        Assert.Equal(expected, await ReadActiveAsync(fraud));
+    }
+
     private static IEnumerable<string> GetCodes(JsonNode offer, string group) =>
         offer[group]!.AsArray().Select(rule => (string)rule!["code"]!);
 

@@ -63,6 +63,26 @@ public sealed class SignalStateTests(DefaultFixture fixture)
         }
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_decline_as_stolen_counts_against_the_next_card_and_survives_a_rebuild(bool isLate)
+    {
+        var (first, rebuilt) = (Payment($"reported{isLate}", 0), Store.InGeneration(92));
+        if (isLate)
+        {
+            await PayAsync(first with { Succeeded = false });
+        }
+
+        await PayAsync(first with { Succeeded = false, DeclineCode = "stolen_card" });
+        var next = await PayAsync(Payment($"reported{isLate}", 1) with { CardHash = $"next{isLate}" });
+        await Get<GenerationWriter>().FillAsync(rebuilt, [first.PaymentId, next.PaymentId], default);
+
+        var mailbox = new EntityKey(EntityKind.Email, first.MailboxHash!);
+        Assert.Equal(1, next.Vector["mailbox_fraud_declines"]);
+        Assert.Equal(await ReadAsync(Store, mailbox), await ReadAsync(rebuilt, mailbox));
+    }
+
     [Fact]
     public async Task An_erasure_leaves_no_account_mailbox_phone_address_or_order_in_shared_counts()
     {
@@ -102,17 +122,20 @@ public sealed class SignalStateTests(DefaultFixture fixture)
     }
 
     [Fact]
-    public async Task Baselines_are_learned_without_known_frauds_and_reach_the_other_replica()
+    public async Task Baselines_are_learned_without_known_frauds_or_open_holds_and_reach_the_other_replica()
     {
         await Task.WhenAll(Enumerable.Range(0, 24).Select(at => PayAsync(Payment($"usual{at}", 0, 2 + (at / 10.0)))));
         await LabelAsync("usual0-0", fraud: true, days: 1);
+        await PayAsync(Payment("open", 0, 3) with { ProviderRisk = "highest" });
+        await PayAsync(Payment("cleared", 0, 3) with { ProviderRisk = "highest" });
+        await LabelAsync("cleared-0", fraud: false, days: 1);
         await Eventually.BeTrueAsync(async () => (await Get<BaselineStore>().ReadAsync(default)).LearnedAt is not null);
 
         await Get<BaselineStore>().LearnAsync(_now, default);
 
         using var client = fixture.Second.CreateClient(Scopes.Fraud);
         var baselines = await Eventually.ReadAsync(
-            () => client.GetFromJsonAsync<BaselinesResponse>("/v1/baselines"), read => read!.Payments == 23);
+            () => client.GetFromJsonAsync<BaselinesResponse>("/v1/baselines"), read => read!.Payments == 24);
         Assert.Equal(5_000, baselines!.MedianAmount);
         Assert.Equal(2, baselines.Counts.Single(count => count.Feature == "mailbox_cards_1h_with_this").Limit);
     }

@@ -16,6 +16,8 @@ internal sealed class DecisionsCommand
         new("rulesWithStepUp", "rules, step-up", WithModel: false, StepUp: true),
         new("rulesAndModel", "rules and model", WithModel: true, StepUp: false),
         new("rulesAndModelWithStepUp", "rules and model, step-up", WithModel: true, StepUp: true),
+        .. Connector.All.Select(one =>
+            new Run($"rulesVia{one.Name}", $"rules, {one.Name}'s fields", WithModel: false, StepUp: false, one)),
     ];
 
     private readonly Option<int> _variations = new("--variations")
@@ -61,8 +63,8 @@ internal sealed class DecisionsCommand
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
         var (variations, seed) = (parsed.GetValue(_variations), parsed.GetValue(_seed));
-        var trial = variations is >= 1 and <= 10_000
-            ? new SituationTrial(SelectFamilies(parsed), seed, variations)
+        var families = variations is >= 1 and <= 10_000
+            ? SelectFamilies(parsed)
             : throw new SetupException("--variations must be 1 to 10,000.");
         var model = parsed.GetValue(_model) ?? await FraudReplay.DownloadChampionAsync(cancellation);
         if (model is { Exists: false })
@@ -87,6 +89,7 @@ internal sealed class DecisionsCommand
             }
 
             AnsiConsole.MarkupLineInterpolated($"[grey]playing {variations} situations of each family: {run.Title}[/]");
+            var trial = new SituationTrial(families, seed, variations, run.Connector);
             var decided = trial.Read(
                 await FraudReplay.RunAsync(trial.Lines(run.StepUp), run.WithModel ? model : null, cancellation));
             Explain(decided, parsed.GetValue(_explain));
@@ -132,5 +135,5 @@ internal sealed class DecisionsCommand
         }
     }
 
-    private sealed record Run(string Key, string Title, bool WithModel, bool StepUp);
+    private sealed record Run(string Key, string Title, bool WithModel, bool StepUp, Connector? Connector = null);
 }

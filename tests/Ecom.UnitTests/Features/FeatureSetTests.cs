@@ -48,7 +48,8 @@ public sealed class FeatureSetTests
         Assert.All(Enum.GetValues<EventField>(), field =>
         {
             Assert.Equal(bought.Number(field) is not null, Fits(Aggregation.Sum, field));
-            Assert.Equal(bought.Text(field) is not null, Fits(Aggregation.Distinct, field));
+            var text = bought.Text(field) ?? (bought with { Card = null }).Text(field);
+            Assert.Equal(text is not null, Fits(Aggregation.Distinct, field));
         });
 
         static bool Fits(Aggregation aggregation, EventField field)

@@ -59,6 +59,9 @@ public sealed class AssessBodyTests
     }
 
     [Fact]
+    public void A_private_address_is_ignored() => Assert.Equal(["ip"], Read("""{"ip":"10.0.0.70"}""").Ignored.Keys);
+
+    [Fact]
     public void Numbers_are_ids_too()
     {
         var request = Read("""{"paymentId":7,"customerId":17850.0,"goods":[{"productId":12}]}""").Request;

@@ -34,6 +34,10 @@ internal sealed class SignalShop
             Last = PaymentVector.ToCounted(payment, vector, payment.IsBlocked == true, payment.IsStopped == true);
             Memory.Add(Last);
             Learner.Add(Last, vector);
+            if (Last.IsBlocked == true)
+            {
+                Learner.Exclude(Last.Reference!);
+            }
         }
 
         return vector;

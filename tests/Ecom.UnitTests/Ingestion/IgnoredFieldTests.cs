@@ -40,6 +40,18 @@ public sealed class IgnoredFieldTests
         Assert.Equal(["$.properties.fields.basket property_not_kept"], Ignored(read));
     }
 
+    [Theory]
+    [InlineData("192.168.1.7", false)]
+    [InlineData("::ffff:172.18.0.1", false)]
+    [InlineData("fd00::1", false)]
+    [InlineData("203.0.113.7, 10.0.0.1", true)]
+    public void A_payment_keeps_only_a_public_address(string ip, bool isKept)
+    {
+        var read = Read.Track("Payment Attempted", new { payment_id = "p", amount = 5, currency = "GBP" }, new { ip });
+
+        Assert.Equal(isKept, Read.Message<PaymentAttempted>(read).Source.IpHash is not null);
+    }
+
     [Fact]
     public void A_view_is_accepted_without_its_unreadable_fields()
     {

@@ -46,7 +46,7 @@ public sealed class EventFunctionTests
     private static string Validate(string condition)
     {
         var request = new AudienceRequest { Purpose = "marketing", Condition = condition.Replace('\'', '"') };
-        var problems = request.Validate([], new AudienceGraph([]), needsName: false, out _);
+        var problems = request.Validate([], new AudienceGraph([]), "GBP", needsName: false, out _);
         return string.Join(' ', problems.Values.SelectMany(errors => errors));
     }
 }

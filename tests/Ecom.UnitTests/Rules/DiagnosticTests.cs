@@ -23,7 +23,7 @@ public sealed class DiagnosticTests
     [InlineData("amount > 5 – 1", 1, 12, "The character '–' cannot be used here. Write '-'.")]
     [InlineData(
         "amount > £5", 1, 10,
-        "The character '£' cannot be used here. Write amounts without a currency, in its smallest unit.")]
+        "The character '£' cannot be used here. Write the currency's code after the amount, as in 19.99 EUR.")]
     [InlineData("NOT true", 1, 1, "Write 'not': keywords are in lower case.")]
     [InlineData("country == 'NG'", 1, 12, "The character ''' cannot be used here. Put texts in double quotes: \".")]
     [InlineData("amount > 1 && true", 1, 12, "The character '&' cannot be used here. Write 'and'.")]

@@ -54,15 +54,18 @@ public sealed record Clause(ConditionField Field, string Operator, string? Value
     public static string Quote(string text) => ExpressionText.Write(new TextLiteral(text.Trim()));
 
     /// <summary>Returns the comparison in the rule language, or null while it is incomplete.</summary>
-    public string? Write(int minorDigits)
+    /// <remarks>Amounts are in major units if a currency is given.</remarks>
+    public string? Write(int minorDigits, string? currency = null)
     {
-        var left = Events is not null ? Events.Write(minorDigits) is { } list ? $"{Field.Name}({list})" : null
+        var left = Events is not null ? Events.Write(minorDigits, currency) is { } list ? $"{Field.Name}({list})" : null
             : !string.IsNullOrWhiteSpace(Argument) ? $"{Field.Name}({Quote(Argument)})"
             : Field.NeedsArgument ? null
             : Field.Name;
         var right = string.IsNullOrWhiteSpace(Value) ? null
             : IsList ? $"({string.Join(", ", Value.Split(',').Select(Quote))})"
             : Field.Kind is FieldKind.Text or FieldKind.Audience ? Quote(Value)
+            : Field.Kind == FieldKind.Money && currency is not null && Number is { } major
+                ? string.Create(_culture, $"{(decimal)major} {currency}")
             : (Number * GetUnit(Field, minorDigits))?.ToString("G15", _culture);
         return left is null || (right is null && HasValue) ? null
             : Field.Kind == FieldKind.Audience ? $"{(Operator == "in" ? "" : "not ")}{left}({right})"

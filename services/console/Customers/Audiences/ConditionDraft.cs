@@ -58,7 +58,7 @@ public sealed class ConditionDraft
         }
     }
 
-    public void SwitchToFormula() => Formula = Join(Write, " ");
+    public void SwitchToFormula(string currency) => Formula = Join(one => one.Write(_minorDigits, currency), " ");
 
     private string? Write(Clause clause) => clause.Write(_minorDigits);
 

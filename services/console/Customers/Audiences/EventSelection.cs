@@ -55,13 +55,13 @@ public sealed record EventSelection(string? Event)
     }
 
     /// <summary>Returns the arguments in the rule language, or null while they are incomplete.</summary>
-    public string? Write(int minorDigits)
+    public string? Write(int minorDigits, string? currency = null)
     {
-        var filters = Filters.Select(filter => filter.Write(minorDigits)).ToList();
+        var filters = Filters.Select(filter => filter.Write(minorDigits, currency)).ToList();
         if (NotSince is not null)
         {
             var function = NotSince.MayPrecede ? HasEvent : FollowedBy;
-            filters.Add(NotSince.Write(minorDigits) is { } later ? $"not {function}({later})" : null);
+            filters.Add(NotSince.Write(minorDigits, currency) is { } later ? $"not {function}({later})" : null);
         }
 
         if (Event?.Trim() is "" || filters.Contains(null) || Window.Write() is not { } window)

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Ecom.Console.Fraud.Rules;
 
-/// <summary>Finds the limits that a condition sets for the amount. They are easily mistaken for major units.</summary>
+/// <summary>Finds the limits for amounts that have no currency. They are easily mistaken for major units.</summary>
 internal static partial class ConditionAmounts
 {
     public static IEnumerable<decimal> Find(string? condition) => Comparison().Matches(condition ?? "")
@@ -11,6 +11,7 @@ internal static partial class ConditionAmounts
 
     // Only a whole comparison counts, because the number in "amount > 1.5 * mean" is a factor.
     [GeneratedRegex(
-        @"(?<=^|\(|\band|\bor|\bnot)\s*\bamount\s*[<>=!]=?\s*([0-9]{1,12}(\.[0-9]{1,4})?)\s*(?=$|\)|and\b|or\b)")]
+        @"(?<=^|\(|\band|\bor|\bnot)\s*\b(?:amount|\w+_amount_\w+)\s*"
+        + @"[<>=!]=?\s*([0-9]{1,12}(\.[0-9]{1,4})?)\s*(?=$|\)|and\b|or\b)")]
     private static partial Regex Comparison();
 }

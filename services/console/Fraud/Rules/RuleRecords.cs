@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Ecom.Console.Components;
 
@@ -19,17 +20,47 @@ public sealed partial record RuleVersion(
     DateTimeOffset? ShadowAt,
     DateTimeOffset? ActivatedAt,
     string? Points = null,
-    string? Group = null)
+    string? Group = null,
+    string? Description = null)
 {
-    /// <summary>The weight or the points, short enough for a table.</summary>
-    public string Strength => Points is null ? FormattableString.Invariant($"Weight {Weight}")
-        : Points.Any(char.IsLetter) ? "Points by formula"
-        : $"Points {Points}";
+    /// <summary>The headings of the list of rules, in order.</summary>
+    public static IReadOnlyList<string> Sections { get; } =
+    [
+        "Waiting for approval", "Your rules", "Known fraud and open holds", "Bank and provider",
+        "Shared cards, devices and addresses", "Declines and card testing", "The order", "Trust", "Disabled",
+    ];
+
+    /// <summary>What a match does to a payment.</summary>
+    public string Effect => (Action, Points) switch
+    {
+        ("Block", _) => "Blocks the payment.",
+        ("Review", _) => "Holds the payment.",
+        ("Allow", _) => "Allows the payment.",
+        (_, null) => FormattableString.Invariant($"Adds a weight of {Weight}."),
+        _ when double.TryParse(Points, CultureInfo.InvariantCulture, out var points) => FormattableString.Invariant(
+            $"{(points < 0 ? "Subtracts" : "Adds")} {Math.Abs(points)} point{(points is 1 or -1 ? "" : "s")}."),
+        (_, ['-', ..]) when Description is not null => "Subtracts graded points.",
+        _ => "Adds graded points.",
+    };
+
+    /// <summary>The heading under which the list shows the version.</summary>
+    public string Section => (Group ?? Code.Split('_')[0]) switch
+    {
+        _ when AwaitsApproval => "Waiting for approval",
+        _ when State == "retired" => "Disabled",
+        _ when Description is null => "Your rules",
+        "fraud" or "held" => "Known fraud and open holds",
+        "bank" or "provider" => "Bank and provider",
+        "sharing" or "address" => "Shared cards, devices and addresses",
+        "declines" => "Declines and card testing",
+        "verified" or "returning" => "Trust",
+        _ => "The order",
+    };
 
     public string Address => Links.Escape($"/fraud/rules/{Code}?version={Version}");
 
-    /// <summary>The reason, with a gap in place of each value that a payment fills in.</summary>
-    public string Summary => Summarize(Text);
+    /// <summary>What the rule looks for, or else its reason with a gap in place of each value.</summary>
+    public string Summary => Description ?? Summarize(Text);
 
     public bool AwaitsApproval => State is "draft" or "shadow";
 
@@ -54,7 +85,7 @@ internal sealed record RuleChange(int Version, string Change, string ChangedBy, 
 
 internal sealed record RuleSettings(RuleField[] Features);
 
-internal sealed record RuleField(string Name, string? Unit, string Description);
+internal sealed record RuleField(string Name, string? Unit, string Description, string? Formula);
 
 internal sealed record ConditionCheck(ConditionError[] Diagnostics);
 

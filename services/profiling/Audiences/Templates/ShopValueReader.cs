@@ -43,6 +43,8 @@ internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop, Time
 
     public static IReadOnlyCollection<string> Kinds => _sources.Keys;
 
+    public string Currency => shop.BaseCurrency;
+
     public Task<TemplateValues> ReadAsync(CancellationToken cancellation)
     {
         const string Named = "from events where name collate \"C\" =";

@@ -7,12 +7,13 @@ namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 /// <param name="families">The families to play.</param>
 /// <param name="seed">The seed for the traits.</param>
 /// <param name="variations">The number of situations of each family. Every third one is in an empty shop.</param>
-internal sealed class SituationTrial(IReadOnlyList<Family> families, int seed, int variations)
+/// <param name="via">The connector that reports the payments, or null if the checkout does.</param>
+internal sealed class SituationTrial(IReadOnlyList<Family> families, int seed, int variations, Connector? via = null)
 {
     /// <summary>Returns the input of the replay mode.</summary>
     public IEnumerable<string> Lines(bool stepUp) =>
         Play(inEmptyShop: true).SelectMany(one => SituationMessages.Create(one.Payments, stepUp).Append("reset"))
-            .Concat(SituationMessages.Create(ShopBackground.CreateHistory(seed), stepUp).Append("save"))
+            .Concat(SituationMessages.Create(ShopBackground.CreateHistory(seed, via), stepUp).Append("save"))
             .Concat(Play(inEmptyShop: false).SelectMany(one => SituationMessages
                 .Create(one.Payments.Concat(ShopBackground.CreateConcurrent(one.Payments)), stepUp).Append("reset")));
 
@@ -38,5 +39,5 @@ internal sealed class SituationTrial(IReadOnlyList<Family> families, int seed, i
         from family in families
         from variation in Enumerable.Range(0, variations)
         where variation % 3 == 2 == inEmptyShop
-        select (family, family.Play(seed, variation));
+        select (family, (family with { Connector = via }).Play(seed, variation));
 }
