@@ -25,6 +25,7 @@ internal sealed class StoppedPurchaseReader(NpgsqlDataSource database)
                bool_and(succeeded is false and not (decision = 'Block' and arrival = 'Request')) as declined,
                bool_or(0 < (
                    select count(*) from labels where payment_id = d.payment_id and source = 'dispute'
+                       and coalesce(status, 'open') not in ('warning', 'refunded')
                ) + (
                    select count(*) from decisions retry
                    where (order_id = d.order_id or customer_id = d.customer_id

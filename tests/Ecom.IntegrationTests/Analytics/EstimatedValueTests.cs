@@ -40,7 +40,7 @@ public sealed class EstimatedValueTests(AnalyticsFixture analytics, AmountRulesF
         // Fraud: one order tried three times, a retry with a new order, the same amount hours later, and a review.
         await ScreenAsync(true, Pay("same", 100, 10), Pay("same", 100, 12), Pay("same", 100, 600));
         await ScreenAsync(true, Pay("new", 200, 20, "n1"), Pay("new", 200, 25, "n2"), Pay("new", 200, 700, "n3"));
-        await ScreenAsync(true, Pay("held", 90));
+        await ScreenAsync(null, Pay("held", 90));
         await ScreenAsync(false, Pay("refused", 150), Pay("refused", 150, 601));
         await ScreenAsync(null, Pay("undecided", 1_000));
 
@@ -50,7 +50,7 @@ public sealed class EstimatedValueTests(AnalyticsFixture analytics, AmountRulesF
         await ScreenAsync(true, Pay("slipped", 140), Pay("slipped", 20, 605), Pay("missed", 30));
         await ScreenAsync(false, Pay("released", 90), Pay("paid", 160) with { Succeeded = true });
         await ScreenAsync(null, Pay("disputed", 170));
-        await fraud.PublishAsync(Guid.NewGuid(), new PaymentDisputed
+        var dispute = new PaymentDisputed
         {
             EventId = Guid.NewGuid(),
             PaymentId = "disputed600",
@@ -58,7 +58,12 @@ public sealed class EstimatedValueTests(AnalyticsFixture analytics, AmountRulesF
             DisputedAt = Now,
             ReceivedAt = Now,
             PartitionKey = "disputed",
-        });
+        };
+        await fraud.PublishAsync(dispute.EventId, dispute);
+
+        // The shop refunds the held order as fraud, which does count.
+        var refund = dispute with { EventId = Guid.NewGuid(), PaymentId = "held600", Status = "refunded" };
+        await fraud.PublishAsync(refund.EventId, refund);
         await using var replica = await Analytics.ConnectAsync(("Fraud", fraud.First));
 
         var day = await Eventually.ReadAsync(
