@@ -63,7 +63,7 @@ internal sealed class DisputeAlertWriter(
         {
             Action = FraudDecision.Review,
             Score = 1,
-            Risk = new FraudRisk { Probability = 1, ExpectedLoss = decision.Amount.BaseAmount, Source = "rules" },
+            Risk = new() { Probability = 1, Level = "high", ExpectedLoss = decision.Amount.BaseAmount, Source = "rules" },
             Reasons = [new FraudReason { Code = code, Text = text, Value = 1, Threshold = 1 }],
             StepUp = false,
             Backfill = false,
