@@ -63,6 +63,20 @@ public sealed class OddRequestTests(OptionsFixture fixture)
     }
 
     [Fact]
+    public async Task The_providers_evidence_and_ids_are_kept()
+    {
+        var decision = await AssessAsync("""
+            "providerRisk":"High","declineCode":"Stolen_Card","paymentMethod":"Card","wallet":"apple_pay",
+            "otherIds":[" ch_kept "]
+            """);
+
+        string[] names = ["provider_risk", "decline_code", "payment_method", "wallet"];
+        Assert.Equal(
+            ["highest", "stolen_card", "card", "apple_pay"], names.Select(one => $"{decision["texts"]![one]}"));
+        Assert.Equal(["ch_kept"], decision["otherIds"]!.AsArray().GetValues<string>());
+    }
+
+    [Fact]
     public async Task An_odd_line_leaves_the_other_goods_in_place()
     {
         var decision = await AssessAsync("""
