@@ -71,7 +71,7 @@ public sealed class FraudRuleTests(DemoShop shop)
     {
         await _analyst.PostAsync(
             "fraud", "/v1/assess", new { paymentId = _name, amount = 2500, currency = "GBP", cvcResult = "mismatch" });
-        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules");
+        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules?search=mismatch");
         await tab.Card("Bank and provider").GetByText("Bank code mismatch").ClickAsync();
 
         await tab.SeeAsync("security code is wrong. Adds graded points.");
