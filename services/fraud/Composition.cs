@@ -113,6 +113,7 @@ internal static class Composition
         app.MapStream();
         app.MapCases();
         app.MapQueue();
+        app.MapHeldOrders();
         app.MapBlocks();
         app.MapClearances();
         app.MapIdentifiers();

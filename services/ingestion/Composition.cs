@@ -6,6 +6,7 @@ using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Deliveries;
+using Ecom.Ingestion.Connectors.Holds;
 using Ecom.Ingestion.Connectors.Pulls;
 using Ecom.Ingestion.Connectors.Shopify;
 using Ecom.Ingestion.Customers;
@@ -167,6 +168,8 @@ internal static class Composition
         services.AddSingleton<VendorClient>().AddHosted<DeliveryJob>().AddHosted<PullJob>();
         services.AddSingleton<ComparisonStore>().AddSingleton<ComparisonSteps>().AddSingleton<AdminLinkReader>();
         services.AddSingleton<CheckoutLinkStore>().AddHostedService<CheckoutLinkJob>();
+        services.AddSingleton<HoldStore>().AddHostedService<HoldJob>();
+        services.AddSingleton<FindHeldOrders>(provider => provider.GetRequiredService<PrivacyServices>().FindAsync);
     }
 
     private static void AddPrivacy(this IServiceCollection services)

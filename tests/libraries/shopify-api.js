@@ -8,7 +8,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import * as graphql from "graphql";
-import { createRoot } from "./shopify-objects.js";
+import { createOrderMutations, createRoot } from "./shopify-objects.js";
 
 const file = "package/dist/data/admin_2026-10.json.gz";
 const sha256 = "f3b522f264556925eada700e795e4a002a9cba83444ebcc6c0d724254a0c6593";
@@ -92,6 +92,7 @@ function run(request, isBulk) {
   const added = [];
   const rootValue = {
     ...createRoot(request),
+    ...createOrderMutations(request, (item) => added.push({ list: "orders", item })),
     bulkOperationRunQuery: ({ query, groupObjects }) => {
       const [{ data, errors }, id] = [run({ ...request, query }, true).body, `${(request.lists.bulk ?? []).length}`];
       const lines = errors ? [] : toLines(Object.values(data)[0]);

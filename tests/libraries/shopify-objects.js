@@ -37,6 +37,51 @@ const listAgreements = (order) => order.agreements ?? [
   })),
 ];
 
+const toAddress = (address) => address && { ...address, countryCodeV2: address.country_code };
+
+const toTransaction = ({ payment_details: card, ...one }) => ({
+  id: gid("OrderTransaction", one.id), kind: one.kind.toUpperCase(), status: one.status.toUpperCase(),
+  gateway: one.gateway, manualPaymentGateway: one.manual_payment_gateway ?? false, paymentId: one.payment_id,
+  errorCode: one.error_code?.toUpperCase(), createdAt: one.created_at, amountSet: money(one.amount),
+  receiptJson: JSON.stringify(one.receipt),
+  paymentDetails: card && {
+    __typename: "CardPaymentDetails", avsResultCode: card.avs_result_code, cvvResultCode: card.cvv_result_code,
+    bin: card.credit_card_bin, company: card.credit_card_company, number: card.credit_card_number,
+    expirationMonth: card.credit_card_expiration_month, expirationYear: card.credit_card_expiration_year,
+    wallet: card.credit_card_wallet?.toUpperCase(),
+  },
+});
+
+const toDispute = (one) => ({
+  id: gid("ShopifyPaymentsDispute", one.id), order: reference("Order", one.order_id), type: one.type.toUpperCase(),
+  status: one.status.toUpperCase(), reasonDetails: { reason: one.reason.toUpperCase() },
+  initiatedAt: one.initiated_at, finalizedOn: one.finalized_on,
+});
+
+// An order has one fulfilment order with its own id. Its holds are named by their handles, and "staff" is not an app's.
+const toFulfillmentOrder = ({ id, holds = [], fulfillment_status }) => ({
+  id: gid("FulfillmentOrder", id),
+  status: fulfillment_status === "fulfilled" ? "CLOSED" : holds.length ? "ON_HOLD" : "OPEN",
+  fulfillmentHolds: holds.map((handle) => ({
+    id: gid("FulfillmentHold", handle), handle, heldByRequestingApp: handle !== "staff",
+  })),
+});
+
+export function createOrderMutations({ lists }, save) {
+  const change = (type, field, update) => (input) => {
+    const order = lists.orders.find((one) => gid(type, one.id) === input.id);
+    save({ ...order, [field]: update(order[field] ?? [], input) });
+    return { userErrors: [] };
+  };
+  return {
+    tagsAdd: change("Order", "tags", (old, { tags }) => [...old, ...tags]),
+    tagsRemove: change("Order", "tags", (old, { tags }) => old.filter((tag) => !tags.includes(tag))),
+    fulfillmentOrderHold: change("FulfillmentOrder", "holds", (old, input) => [...old, input.fulfillmentHold.handle]),
+    fulfillmentOrderReleaseHold: change("FulfillmentOrder", "holds", (old, { holdIds }) =>
+      old.filter((handle) => holdIds && !holdIds.includes(gid("FulfillmentHold", handle)))),
+  };
+}
+
 function toOrder(order) {
   const shipping = (order.shipping_lines ?? [{ price: order.total_shipping_price_set?.shop_money.amount }])
     .map((line) => ({ originalPriceSet: money(line.price), ...toCharges(line) }));
@@ -47,6 +92,9 @@ function toOrder(order) {
     displayFinancialStatus: order.financial_status.toUpperCase(), edited: "agreements" in order,
     displayFulfillmentStatus: order.fulfillment_status?.toUpperCase() ?? "UNFULFILLED",
     customerAcceptsMarketing: false, customAttributes: [], paymentGatewayNames: [],
+    clientIp: order.browser_ip, risk: order.risk ?? { recommendation: "NONE" }, tags: order.tags ?? [],
+    billingAddress: toAddress(order.billing_address), shippingAddress: toAddress(order.shipping_address),
+    transactions: (order.transactions ?? []).map(toTransaction), fulfillmentOrders: [toFulfillmentOrder(order)],
     discountCodes: order.discount_codes?.map((one) => one.code) ?? [],
     subtotalPriceSet: money(order.subtotal_price), totalPriceSet: money(order.total_price),
     totalTaxSet: money(order.total_tax), totalDiscountsSet: money(order.total_discounts),
@@ -97,6 +145,7 @@ export function createRoot({ lists, currency, canReadAllOrders }) {
     shop: { currencyCode: currency },
     currentAppInstallation: { accessScopes: canReadAllOrders ? [{ handle: "read_all_orders" }] : [] },
     orders, customers, products, order: find(orders), customer: find(customers), product: find(products),
+    disputes: list("disputes").map(toDispute),
     locations: list("locations").map(({ id, name }) => ({ id: gid("Location", id), name })),
     location: ({ id }) => ({ inventoryLevels: levels.filter((level) => level.location.id === id) }),
     inventoryItem: ({ id }) => ({ inventoryLevels: levels.filter((level) => level.item.id === id) }),

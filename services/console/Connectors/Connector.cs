@@ -12,7 +12,9 @@ public sealed record Connector(
     long Pending,
     long Failed,
     ConnectorWebhooks Webhooks,
-    ConnectorPull? Pull)
+    ConnectorPull? Pull,
+    bool HoldOrders = false,
+    string? HoldError = null)
 {
     public VendorGuide Guide => VendorGuide.All.Single(guide => guide.Vendor == Vendor);
 
@@ -40,6 +42,20 @@ public sealed record ConnectorPull(
     DateTimeOffset? NextAt,
     string? Error,
     IReadOnlyList<string> Warnings);
+
+/// <summary>An order that was flagged for fraud, and its state in the shop.</summary>
+public sealed record OrderHold(
+    string OrderId, string State, string? Detail, DateTimeOffset ChangedAt, DateTimeOffset? NextAt)
+{
+    public (string Text, Tone Tone) Status => State switch
+    {
+        "holding" => ("Not held yet", Detail is null ? Tone.Info : Tone.Bad),
+        "held" => ("Put on hold", Tone.Warning),
+        "releasing" => ("Not released yet", Detail is null ? Tone.Info : Tone.Bad),
+        "released" => ("Released", Tone.Good),
+        _ => ("Not held", Tone.Bad),
+    };
+}
 
 /// <summary>What a person enters to give a connector access to an API.</summary>
 public sealed class ApiCredentials

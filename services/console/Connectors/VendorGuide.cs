@@ -5,14 +5,16 @@ public sealed record VendorGuide(string Title, string Summary, string? UrlExampl
 {
     public static IReadOnlyList<VendorGuide> All { get; } =
     [
-        new("Shopify", "Orders, refunds, customers, products and stock by location.", "example.myshopify.com",
-            "Client ID", "Client secret")
+        new("Shopify", "Orders, payments, refunds, disputes, customers, products and stock by location.",
+            "example.myshopify.com", "Client ID", "Client secret")
         {
+            HoldPermission = "First give the app the scopes write_orders, write_merchant_managed_fulfillment_orders "
+                + "and write_third_party_fulfillment_orders.",
             ApiSteps =
             [
                 "In Shopify, open Settings > Apps > Develop apps, and create an app in the Dev Dashboard.",
-                "Give it the scopes read_orders, read_all_orders, read_customers, read_products, read_inventory and "
-                    + "read_locations. Release the app, and install it in your store.",
+                "Give it the scopes read_orders, read_all_orders, read_customers, read_products, read_inventory, "
+                    + "read_locations and read_shopify_payments_disputes. Release the app, and install it in your store.",
                 "Copy the client ID and secret from the app's settings. If you have an older app with an access "
                     + "token, enter the token as the secret and leave the client ID empty.",
             ],
@@ -23,9 +25,10 @@ public sealed record VendorGuide(string Title, string Summary, string? UrlExampl
                 "A signing secret is needed only for webhooks that you create by hand, under Settings > Notifications.",
             ],
         },
-        new("WooCommerce", "Orders, refunds, customers, products and stock.", "www.shop.example", "Consumer key",
-            "Consumer secret")
+        new("WooCommerce", "Orders, payments, refunds, customers, products and stock.", "www.shop.example",
+            "Consumer key", "Consumer secret")
         {
+            HoldPermission = "First give the REST API key the permission Read/Write.",
             ApiSteps =
             [
                 "In WordPress, open WooCommerce > Settings > Advanced > REST API.",
@@ -53,13 +56,17 @@ public sealed record VendorGuide(string Title, string Summary, string? UrlExampl
             [
                 "In Stripe, open Developers > Webhooks, and add an endpoint with this URL.",
                 "Select the events charge.succeeded, charge.failed, charge.refunded, refund.created, "
-                    + "charge.dispute.created, charge.dispute.closed and radar.early_fraud_warning.created.",
+                    + "charge.dispute.created, charge.dispute.updated, charge.dispute.closed and "
+                    + "radar.early_fraud_warning.created.",
                 "Copy the endpoint's signing secret, which starts with whsec_, and set it here.",
             ],
         },
     ];
 
     public string Vendor => Title.ToLowerInvariant();
+
+    /// <summary>How to let the connector hold orders, or null if the vendor has none.</summary>
+    public string? HoldPermission { get; init; }
 
     public required IReadOnlyList<string> ApiSteps { get; init; }
 

@@ -14,6 +14,11 @@ internal sealed record Connector(string Id, VendorProtocol Protocol)
 
     public long Revision { get; init; }
 
+    /// <summary>
+    /// The time before which payments are history, so that an update of an old order raises no alert.
+    /// </summary>
+    public DateTimeOffset ScreenedFrom { get; init; }
+
     /// <summary>The sender of its events.</summary>
     public string Client => $"connector-{Id}";
 
@@ -23,7 +28,8 @@ internal sealed record Connector(string Id, VendorProtocol Protocol)
 }
 
 /// <summary>The settings that may be shown and audited.</summary>
-internal sealed record ConnectorSettings(string? Url = null, bool Paused = false, bool CashOnDelivery = false);
+internal sealed record ConnectorSettings(
+    string? Url = null, bool Paused = false, bool CashOnDelivery = false, bool HoldOrders = false);
 
 /// <summary>The settings that are stored encrypted and never returned.</summary>
 internal sealed record ConnectorSecrets(string? WebhookSecret = null, string? ApiKey = null, string? ApiSecret = null)

@@ -4,6 +4,7 @@ using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Deliveries;
+using Ecom.Ingestion.Connectors.Holds;
 using Ecom.Ingestion.Connectors.Protocols;
 using Ecom.Ingestion.Connectors.Pulls;
 using Ecom.Storage.Audit;
@@ -16,11 +17,15 @@ namespace Ecom.Ingestion.Connectors;
 internal sealed partial class ConnectorEndpoints(
     ConnectorStore connectors,
     PullJob pulls,
+    HoldStore holds,
     IOptions<IngestionOptions> options,
     IOptions<ProxyOptions> proxy,
     TimeProvider clock)
 {
     private const int MaxConnectors = 50;
+
+    // An order of this age may still wait to be shipped when its shop is connected.
+    private static readonly TimeSpan _unshippedAge = TimeSpan.FromDays(3);
 
     public static ProblemHttpResult NotFound() => TypedResults.Problem(
         title: "No such connector", statusCode: StatusCodes.Status404NotFound);
@@ -55,6 +60,7 @@ internal sealed partial class ConnectorEndpoints(
             .WithSummary("Compares the orders and sales of the last 13 months with the vendor's.")
             .WithDescription("The comparison runs daily and after each requested pull, and fetches what is missing.");
         ops.MapDeliveries();
+        app.MapHolds();
 
         // The vendors define this request, and its signature takes the place of a key.
         all.MapPost("/{connectorId}/webhook", app.ServiceProvider.GetRequiredService<WebhookReceiver>().ReceiveAsync)
@@ -92,7 +98,11 @@ internal sealed partial class ConnectorEndpoints(
         }
 
         var id = body.ConnectorId ?? protocol.Name;
-        var empty = new Connector(id, protocol) { Pull = PullState.From(body.HistoryFrom) };
+        var empty = new Connector(id, protocol)
+        {
+            Pull = PullState.From(body.HistoryFrom),
+            ScreenedFrom = clock.GetUtcNow() - _unshippedAge,
+        };
         if (!Id().IsMatch(id))
         {
             return Invalid("connectorId", "Use 1 to 40 lower-case letters, digits and hyphens.");
@@ -132,6 +142,7 @@ internal sealed partial class ConnectorEndpoints(
         }
 
         await connectors.ChangeAsync(connectorId, body.ApplyTo, cancellation);
+        await holds.ScheduleAsync(connectorId, clock.GetUtcNow(), cancellation);
         pulls.Notify();
         deliveries.Notify();
         return TypedResults.Ok(await DescribeAsync(body.ApplyTo(connector), cancellation));
@@ -156,6 +167,7 @@ internal sealed partial class ConnectorEndpoints(
 
         Connector Start(Connector current) => current with { Pull = current.Pull.StartNow(body?.From) };
         await connectors.ChangeAsync(connectorId, Start, cancellation);
+        await holds.ScheduleAsync(connectorId, clock.GetUtcNow(), cancellation);
         pulls.Notify();
         var response = await DescribeAsync(Start(connector), cancellation);
         return TypedResults.Accepted($"/v1/connectors/{connectorId}", response);

@@ -32,6 +32,11 @@ internal abstract record ConnectorFields
     /// <summary>Whether cash-on-delivery orders are sales before they are shipped. Default false.</summary>
     public bool? CashOnDelivery { get; init; }
 
+    /// <summary>
+    /// Whether to hold orders in Shopify or WooCommerce while they are reviewed for fraud. Default false.
+    /// </summary>
+    public bool? HoldOrders { get; init; }
+
     /// <summary>Whether to stop pulling and processing. Webhooks are still stored.</summary>
     public bool? Paused { get; init; }
 
@@ -41,12 +46,16 @@ internal abstract record ConnectorFields
         var url = connector.Protocol.CompleteUrl(Pick(Url, settings.Url));
         return connector with
         {
-            Settings = new(url, Paused ?? settings.Paused, CashOnDelivery ?? settings.CashOnDelivery),
+            Settings = new(
+                url,
+                Paused ?? settings.Paused,
+                CashOnDelivery ?? settings.CashOnDelivery,
+                HoldOrders ?? settings.HoldOrders),
             Secrets = new(
                 Pick(WebhookSecret, secrets.WebhookSecret),
                 Pick(ApiKey, secrets.ApiKey),
                 Pick(ApiSecret, url == settings.Url ? secrets.ApiSecret : null)),
-            Pull = (ApiSecret ?? ApiKey) is null ? connector.Pull : connector.Pull.StartNow(),
+            Pull = (ApiSecret ?? ApiKey) is null && HoldOrders is null ? connector.Pull : connector.Pull.StartNow(),
         };
     }
 
@@ -62,6 +71,9 @@ internal abstract record ConnectorFields
             ("url", url is null && secrets.ApiSecret is not null ? "Enter the shop's address." : null),
             ("webhookSecret", WebhookSecret?.Length > MaxSecretLength
                 ? $"At most {MaxSecretLength} characters." : null),
+            ("holdOrders", HoldOrders != true ? null
+                : after.Protocol.Vendor == Vendor.Stripe ? "Stripe has no orders. Set this on your shop's connector."
+                : after.CanPull ? null : "Enter API credentials first."),
             ("apiKey", ValidateCredential(secrets.ApiKey)),
             ("apiKey", after.Protocol.Vendor == Vendor.WooCommerce && secrets is { ApiKey: null, ApiSecret: not null }
                 ? "Enter the consumer key too." : null),

@@ -21,6 +21,12 @@ internal sealed record ConnectorResponse(
     WebhookStatus Webhooks,
     PullStatus? Pull)
 {
+    /// <summary>Whether orders are held in the shop while they are reviewed for fraud.</summary>
+    public bool HoldOrders { get; init; }
+
+    /// <summary>Why an order could not be held or released, or null. It is tried again.</summary>
+    public string? HoldError { get; init; }
+
     public static ConnectorResponse From(
         Connector connector, ConnectorActivity activity, string? publicUrl, DateTimeOffset now)
     {
@@ -35,15 +41,20 @@ internal sealed record ConnectorResponse(
         var nextAt = state.NextAt > now ? state.NextAt : (DateTimeOffset?)null;
         var pull = !connector.CanPull ? null : new PullStatus(
             isRunning, state.Objects, state.FinishedAt, nextAt, state.Error, state.Warnings);
+        var holdError = settings.HoldOrders ? activity.HoldError : null;
         var status = settings.Paused ? "paused"
             : pull is null && !webhooks.HasSecret ? "incomplete"
-            : (pull?.Error ?? webhooks.Error) is not null || activity.Failed > 0 ? "attention"
+            : (pull?.Error ?? webhooks.Error ?? holdError) is not null || activity.Failed > 0 ? "attention"
             : pull is not null && state.IsHistory ? "loading"
             : pull is null && webhooks.LastReceivedAt is null ? "waiting"
             : "connected";
         return new ConnectorResponse(
             connector.Id, connector.Protocol.Name, status, settings.Url, settings.CashOnDelivery, activity.Pending,
-            activity.Failed, webhooks, pull);
+            activity.Failed, webhooks, pull)
+        {
+            HoldOrders = settings.HoldOrders,
+            HoldError = holdError,
+        };
     }
 }
 

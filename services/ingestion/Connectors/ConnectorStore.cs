@@ -15,7 +15,7 @@ namespace Ecom.Ingestion.Connectors;
 internal sealed class ConnectorStore(NpgsqlDataSource database, IOptions<PrivacyOptions> privacy, TimeProvider clock)
 {
     private const string Select =
-        "select connector_id, vendor, settings::text, secrets, pull::text, revision from connectors";
+        "select connector_id, vendor, settings::text, secrets, pull::text, revision, screened_from from connectors";
 
     private readonly DataCipher _cipher = new(privacy.Value, "ecom ingestion connector secrets");
     private readonly ConcurrentDictionary<string, DateTimeOffset> _rejectedAt = [];
@@ -31,8 +31,9 @@ internal sealed class ConnectorStore(NpgsqlDataSource database, IOptions<Privacy
     public async Task<bool> AddAsync(Connector connector, CancellationToken cancellation)
     {
         const string Sql = """
-            insert into connectors (connector_id, vendor, settings, secrets, pull)
-            values (@ConnectorId, @Vendor, @Settings::jsonb, @Secrets, @Pull::jsonb) on conflict do nothing
+            insert into connectors (connector_id, vendor, settings, secrets, pull, screened_from)
+            values (@ConnectorId, @Vendor, @Settings::jsonb, @Secrets, @Pull::jsonb, @ScreenedFrom)
+            on conflict do nothing
             """;
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -97,7 +98,10 @@ internal sealed class ConnectorStore(NpgsqlDataSource database, IOptions<Privacy
     public async Task<ConnectorActivity> ReadActivityAsync(string id, CancellationToken cancellation)
     {
         const string Sql = """
-            select last_webhook_at, rejected_at, rejection, d.* from connectors, (
+            select last_webhook_at, rejected_at, rejection, d.*, (
+                select detail from order_holds
+                where connector_id = @id and next_at is not null and failures > 0 limit 1) as hold_error
+            from connectors, (
                 select count(*) filter (where state = 'pending') as pending,
                        count(*) filter (where state = 'failed') as failed
                 from connector_deliveries where connector_id = @id and state in ('pending', 'failed')) d
@@ -117,6 +121,7 @@ internal sealed class ConnectorStore(NpgsqlDataSource database, IOptions<Privacy
             connector.Settings.Url,
             connector.Settings.Paused,
             connector.Settings.CashOnDelivery,
+            connector.Settings.HoldOrders,
             WebhookSecret = Mask(connector.Secrets.WebhookSecret, before.Secrets.WebhookSecret),
             ApiSecret = Mask(connector.Secrets.ApiSecret, before.Secrets.ApiSecret),
         };
@@ -128,7 +133,8 @@ internal sealed class ConnectorStore(NpgsqlDataSource database, IOptions<Privacy
         JsonSerializer.Serialize(connector.Settings),
         _cipher.Encrypt(JsonSerializer.SerializeToUtf8Bytes(connector.Secrets)),
         JsonSerializer.Serialize(connector.Pull),
-        connector.Revision);
+        connector.Revision,
+        connector.ScreenedFrom.UtcDateTime);
 
     private Connector Read(Row row) => new(row.ConnectorId, VendorProtocol.Find(row.Vendor)!)
     {
@@ -136,6 +142,7 @@ internal sealed class ConnectorStore(NpgsqlDataSource database, IOptions<Privacy
         Secrets = Decrypt(row.Secrets),
         Pull = JsonSerializer.Deserialize<PullState>(row.Pull)!,
         Revision = row.Revision,
+        ScreenedFrom = row.ScreenedFrom,
     };
 
     // After a change of Privacy:HashKey, a connector asks for its secrets again.
@@ -152,7 +159,8 @@ internal sealed class ConnectorStore(NpgsqlDataSource database, IOptions<Privacy
     }
 
     private sealed record Row(
-        string ConnectorId, string Vendor, string Settings, byte[] Secrets, string Pull, long Revision);
+        string ConnectorId, string Vendor, string Settings, byte[] Secrets, string Pull, long Revision,
+        DateTime ScreenedFrom);
 }
 
 /// <summary>What a connector has received.</summary>
@@ -163,6 +171,8 @@ internal sealed record ConnectorActivity
     public DateTimeOffset? RejectedAt { get; init; }
 
     public string? Rejection { get; init; }
+
+    public string? HoldError { get; init; }
 
     public long Pending { get; init; }
 

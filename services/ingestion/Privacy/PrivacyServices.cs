@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Ecom.Hosting.Keys;
+using Ecom.Storage.Customers;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Ingestion.Privacy;
@@ -35,6 +36,15 @@ internal sealed class PrivacyServices(IConfiguration configuration, IOptions<Api
         $"/v1/customers/{Uri.EscapeDataString(id).Replace(".", "%2E", StringComparison.Ordinal)}/{resource}";
 
     public void Dispose() => _http.Dispose();
+
+    /// <exception cref="HttpRequestException">Fraud does not answer.</exception>
+    public async Task<IReadOnlyList<ScreenedOrder>> FindAsync(HeldOrderSearch search, CancellationToken cancellation)
+    {
+        var reply = await SendAsync<ScreenedOrder[]>(Fraud, HeldOrderSearch.Path, search, cancellation);
+        return reply.Items is [var orders]
+            ? orders
+            : throw new HttpRequestException($"Fraud cannot be asked which orders to hold. {reply.Error}");
+    }
 
     /// <summary>Gets several resources of a service, and leaves out those about which it stores nothing.</summary>
     public async Task<ServiceReply<T>> GetAsync<T>(

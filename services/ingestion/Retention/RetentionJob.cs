@@ -1,4 +1,5 @@
 using Ecom.Ingestion.Connectors.Deliveries;
+using Ecom.Ingestion.Connectors.Holds;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.DataHealth;
 using Ecom.Storage.Jobs;
@@ -10,6 +11,7 @@ namespace Ecom.Ingestion.Retention;
 internal sealed partial class RetentionJob(
     RetentionStore retention,
     DeliveryLogStore deliveries,
+    HoldStore holds,
     SenderStore senders,
     ContactStore contacts,
     IOptions<IngestionOptions> options,
@@ -37,6 +39,7 @@ internal sealed partial class RetentionJob(
             pruned += await retention.PruneKeysAsync(table, now.AddDays(-keep.KeepKeysDays), cancellation);
         }
 
+        await holds.PruneAsync(cancellation);
         await senders.PruneAsync(cancellation);
         await contacts.PruneAsync(cancellation);
         LogPruned(rejections, days.Count, pruned);

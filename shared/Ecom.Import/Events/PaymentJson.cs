@@ -18,7 +18,8 @@ public static class PaymentJson
         ("cardCountry", "card_country"),
         ("cardBin", "card_bin"),
         ("cardFunding", "card_funding"),
-        ("avsResult", "avs_result"),
+        ("wallet", "wallet"),
+        ("providerRisk", "provider_risk"),
         ("cvcResult", "cvc_result"),
         ("threeDsResult", "three_ds_result"),
         ("billingCountry", "billing_country"),
@@ -33,14 +34,10 @@ public static class PaymentJson
         EventJson json, ShopOrder order, IReadOnlyList<Record> rows, RowErrors errors) =>
         Write(json, rows, order.PlacedAt, order.Actor, errors, to =>
         {
-            to.WriteString("order_id", order.Id);
             to.WriteNumber("amount", order.Paid);
-            EventJson.Write(to, "currency", order.Currency);
             to.WriteBoolean("succeeded", true);
-            if (order.HasLines)
-            {
-                OrderEvents.WriteLines(to, order, order.Sold);
-            }
+            WriteOrder(to, order);
+            WriteOtherIds(to, order.Source == "shopify" ? [GetOrderPaymentId(order.Source, order.Id)] : []);
         });
 
     /// <summary>Creates a payment event from a payment file.</summary>
@@ -51,9 +48,16 @@ public static class PaymentJson
             EventJson.Write(to, "order_id", rows.First(Targets.Order));
             to.WriteNumber("amount", amount);
             EventJson.Write(to, "currency", rows.Currency());
+            EventJson.Write(to, "reported_by", rows.First("reportedBy"));
+            EventJson.Write(to, "payment_method", rows.First("paymentMethod"));
             if (rows.With("succeeded")?.Flag("succeeded", errors) is { } succeeded)
             {
                 to.WriteBoolean("succeeded", succeeded);
+                EventJson.Write(to, "decline_code", succeeded ? null : rows.First("declineCode"));
+
+                // All attempts of a payment intent share its id, but only one of them succeeds.
+                var isOwnId = succeeded && rows.First("reportedBy") == "provider";
+                WriteOtherIds(to, isOwnId ? [rows.First("paymentReference")] : []);
             }
         });
 
@@ -65,6 +69,9 @@ public static class PaymentJson
         {
             to.WriteString("payment_id", id);
             EventJson.Write(to, "reason", rows.First("disputeReason"));
+            EventJson.Write(to, "dispute_id", rows.First("dispute"));
+            EventJson.Write(to, "category", rows.First("disputeCategory"));
+            EventJson.Write(to, "status", rows.First("disputeStatus"));
         }) with
         {
             Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
@@ -72,15 +79,47 @@ public static class PaymentJson
     }
 
     /// <summary>Writes the ids by which a payment provider's refunds are matched with an order.</summary>
-    public static void WriteIds(Utf8JsonWriter to, IReadOnlyList<Record> rows)
+    public static void WriteIds(Utf8JsonWriter to, IReadOnlyList<Record> rows) =>
+        WriteList(to, "payment_ids", [rows.First(Targets.Payment), rows.First("paymentReference")]);
+
+    /// <summary>Returns the id of the payment that paid an order. Every report of the order can derive it.</summary>
+    internal static string GetOrderPaymentId(string source, string order) =>
+        EventJson.MessageId($"{source}-{order.TrimStart('#')}");
+
+    internal static void WriteOtherIds(Utf8JsonWriter to, IReadOnlyList<string?> ids) =>
+        WriteList(to, "other_ids", ids);
+
+    /// <summary>Writes what all payments of an order have in common.</summary>
+    internal static void WriteOrder(Utf8JsonWriter to, ShopOrder order)
     {
-        string?[] ids = [rows.First(Targets.Payment), rows.First("paymentReference")];
-        if (ids is not [null, null])
+        to.WriteString("reported_by", "shop");
+        to.WriteString("order_id", order.Id);
+        EventJson.Write(to, "currency", order.Currency);
+        if (order.HasLines)
         {
-            to.WritePropertyName("payment_ids");
-            JsonSerializer.Serialize(to, ids.OfType<string>().Distinct());
+            to.WriteStartArray("products");
+            OrderEvents.WriteGoods(to, order, order.Sold, line => StatedFacts.WriteKind(to, line.Row));
+            to.WriteEndArray();
         }
     }
+
+    private static void WriteList(Utf8JsonWriter to, string name, IReadOnlyList<string?> values)
+    {
+        if (values.Any(value => value is not null))
+        {
+            to.WritePropertyName(name);
+            JsonSerializer.Serialize(to, values.OfType<string>().Distinct());
+        }
+    }
+
+    // A bank can check the postcode and the street separately, or only one of them.
+    private static string? CombineAddressChecks(string? postcode, string? street) =>
+        (postcode?.ToLowerInvariant(), street?.ToLowerInvariant()) switch
+        {
+            ("pass", "fail") or ("fail", "pass") => "partial",
+            (null or "unchecked" or "unavailable", not null) => street,
+            _ => postcode,
+        };
 
     private static PreparedEvent Write(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor,
         RowErrors errors, Action<Utf8JsonWriter> writeOwn)
@@ -91,6 +130,7 @@ public static class PaymentJson
             to.WriteString("payment_id", id);
             writeOwn(to);
             EventJson.Write(to, "gift_card_amount", rows.Number("giftCardAmount", errors));
+            EventJson.Write(to, "avs_result", CombineAddressChecks(rows.First("avsResult"), rows.First("avsStreet")));
             foreach (var (field, name) in _texts)
             {
                 EventJson.Write(to, name, rows.First(field));

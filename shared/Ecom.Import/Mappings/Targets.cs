@@ -93,6 +93,8 @@ public static class Targets
         "browser", "categories", "description", "image", "link", "tracked", "groupName", "groupImage",
         "option1", "option2", "option3", "option1Name", "option2Name", "option3Name", "buyerName", IsReturn, Location,
         "variants", "unsubscribed", "firstName", "street", "postcode",
+        "reportedBy", "avsStreet", "providerRisk", "declineCode", "wallet", "dispute", "disputeCategory",
+        "disputeStatus",
     ];
 
     private static readonly HashSet<string> _numbers = new(StringComparer.Ordinal)

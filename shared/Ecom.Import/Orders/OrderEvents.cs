@@ -182,15 +182,14 @@ public sealed class OrderEvents(EventJson json)
         EventJson.Write(to, "tax", order.Tax);
     }
 
-    /// <summary>Writes lines of an order as <c>products</c>.</summary>
-    internal static void WriteLines(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines)
+    private static void WriteLines(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines)
     {
         to.WriteStartArray("products");
         WriteGoods(to, order, lines);
         to.WriteEndArray();
     }
 
-    private static void WriteGoods(
+    internal static void WriteGoods(
         Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines, Action<ShopLine>? writeFacts = null)
     {
         if (!order.HasLines)

@@ -52,17 +52,20 @@ internal static class StatedFacts
         EventJson.Write(to, "line_discount", discount);
         EventJson.Write(to, "line_tax", tax ?? (order.Tax > 0 && row.Flag("taxable") is false ? 0 : null));
         EventJson.Write(to, "tax_rate", OptionalFields.ReadNumber(row, "taxRate"));
-
-        // An export may tell a gift card only by its name, which a holder for gift cards has too.
-        if (row[Kind] == GiftCard && row.Flag("taxable") != true && row.Flag("requiresShipping") != true)
-        {
-            to.WriteString(Kind, GiftCard);
-        }
-
+        WriteKind(to, row);
         if ((row.Time("addedTime", new RowErrors()) ?? row.Time("exchangeTime", new RowErrors())) is { } at)
         {
             to.WriteString("added_at", (at + shift).UtcDateTime);
             to.WriteBoolean("estimated", row["addedTime"] is null);
+        }
+    }
+
+    // An export may tell a gift card only by its name, which a holder for gift cards has too.
+    public static void WriteKind(Utf8JsonWriter to, Record line)
+    {
+        if (line[Kind] == GiftCard && line.Flag("taxable") != true && line.Flag("requiresShipping") != true)
+        {
+            to.WriteString(Kind, GiftCard);
         }
     }
 

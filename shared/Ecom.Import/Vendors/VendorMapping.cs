@@ -42,11 +42,13 @@ public static class VendorMapping
         var writer = new EventJson(TimeSpan.Zero) { Backfill = options.Backfill };
         try
         {
-            return (vendor, resource) is (Vendor.Shopify, VendorResource.Refund)
-                ? ReadShopifyRefund(json, writer, options)
-                : _presets.TryGetValue((vendor, resource), out var preset)
-                    ? ReadTable(OpenTable(preset, json, options), writer, options)
-                    : new VendorEvents { Skipped = [$"{resource} objects of {vendor} are not used."] };
+            return (vendor, resource) switch
+            {
+                (Vendor.Shopify, VendorResource.Refund) => ReadShopifyRefund(json, writer, options),
+                (Vendor.Shopify, VendorResource.Dispute) => ShopifyPayments.ReadDispute(json, options),
+                var key when _presets.TryGetValue(key, out var preset) => ReadTable(preset, json, writer, options),
+                _ => new VendorEvents { Skipped = [$"{resource} objects of {vendor} are not used."] },
+            };
         }
         catch (OverflowException)
         {
@@ -82,8 +84,9 @@ public static class VendorMapping
         return JsonSerializer.SerializeToElement(child);
     }
 
-    private static VendorEvents ReadTable(MappedTable table, EventJson writer, VendorOptions options)
+    private static VendorEvents ReadTable(string preset, JsonElement json, EventJson writer, VendorOptions options)
     {
+        var table = OpenTable(preset, json, options);
         var (rejected, errors) = (new List<string>(), new RowErrors());
         var rows = table.Read((_, reason) => rejected.Add(reason)).ToArray();
         if (rejected.Count > 0 || rows.Length == 0)
@@ -92,7 +95,7 @@ public static class VendorMapping
         }
 
         var result = table.Mapping.Holds == RecordKind.Products
-            ? ReadProducts(rows, options, errors) : ReadEvents(rows, writer, options, errors);
+            ? ReadProducts(rows, options, errors) : ReadEvents(json, rows, writer, options, errors);
         return errors.Found.Count == 0 ? result
             : new VendorEvents { Errors = [.. errors.Found.Select(error => error.Reason).Distinct()] };
     }
@@ -121,7 +124,8 @@ public static class VendorMapping
         };
     }
 
-    private static VendorEvents ReadEvents(Record[] rows, EventJson writer, VendorOptions options, RowErrors errors)
+    private static VendorEvents ReadEvents(
+        JsonElement json, Record[] rows, EventJson writer, VendorOptions options, RowErrors errors)
     {
         using var people = new People();
         var (events, totals) = (new List<PreparedEvent>(), new HistoryTotals());
@@ -136,7 +140,9 @@ public static class VendorMapping
                 var orders = new OrderIntake(people, catalogue, totals, writer, events.Add);
                 orders.Add(rows, errors);
                 events.AddRange(orders.Cancellations.Select(cancellation => cancellation.Event));
-                isUnpaid = orders.Cancellations.Exists(cancellation => cancellation.IsUnpaid);
+                var payments = ReadPayments(json, rows, new OrderReader(people, catalogue), options);
+                events.AddRange(payments);
+                isUnpaid = payments is [] && orders.Cancellations.Exists(cancellation => cancellation.IsUnpaid);
                 break;
             default:
                 events.AddRange(new OtherEvents(writer, people).Create(rows, errors).Select(one => one.Item));
@@ -152,6 +158,18 @@ public static class VendorMapping
                 .Concat(rows[0].Table.LeftOut.Keys.Select(word => $"The payment does not count: {word}."))
                 .DefaultIfEmpty("The object has no details that are used.")],
         };
+    }
+
+    // An order has its attempts to pay even if it is no sale.
+    private static PreparedEvent[] ReadPayments(
+        JsonElement json, Record[] rows, OrderReader reader, VendorOptions options)
+    {
+        var errors = new RowErrors();
+        var order = reader.Read(rows, new OrderState(rows), errors);
+        var payments = errors.Found.Count > 0 || rows[0].Flag(Targets.Test) == true ? []
+            : order.Source == "shopify" ? ShopifyPayments.Read(json, order)
+            : WooCommercePayments.Read(json, order);
+        return [.. payments.Where(one => one.Amount > 0).Select(one => one.ToEvent(order, rows, options))];
     }
 
     // The update of the order has the same refund. Only it has the exchange rate and says whether prices include tax.

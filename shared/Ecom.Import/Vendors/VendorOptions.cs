@@ -31,10 +31,15 @@ public sealed record VendorOptions
     /// <summary>Whether the object is history, which raises no alerts.</summary>
     public bool Backfill { get; init; }
 
+    /// <summary>
+    /// The time before which a shop's payments and disputes are history, whatever <see cref="Backfill"/> is.
+    /// </summary>
+    public DateTimeOffset? ScreenedFrom { get; init; }
+
     /// <summary>Whether a cash-on-delivery order is a sale before it is shipped.</summary>
     public bool CashOnDelivery { get; init; }
 
-    /// <summary>The name of the order of a Shopify refund, such as "#1001".</summary>
+    /// <summary>The name of the order of a Shopify refund or dispute, such as "#1001".</summary>
     public string? OrderId { get; init; }
 
     /// <summary>The parent product of a WooCommerce variation.</summary>
@@ -48,6 +53,8 @@ public sealed record VendorOptions
 
     /// <summary>The address of a Shopify storefront, for the links of its products.</summary>
     public Uri? ShopUrl { get; init; }
+
+    internal bool IsHistory(DateTimeOffset at) => ScreenedFrom is { } start ? at < start : Backfill;
 }
 
 /// <summary>The result of converting a vendor's object.</summary>

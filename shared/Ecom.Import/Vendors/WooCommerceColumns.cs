@@ -29,6 +29,9 @@ internal static class WooCommerceColumns
         columns.Set("created", order.Time("date_created_gmt"));
         columns.Set("modified", modified);
 
+        // The order was a sale before Ecom held it, and stays one.
+        columns.Set("status", WooCommercePayments.IsHeldByEcom(order) ? "processing" : null);
+
         // This decides whether a status that a plug-in has added is a sale.
         columns.Set("paymentStatus", order.Text("date_paid") is null ? null : "paid");
 

@@ -10,7 +10,7 @@ namespace Ecom.IntegrationTests.Connectors;
 
 /// <summary>
 /// Shopify's GraphQL Admin API, which validates and runs each query on the published schema. It has the lists orders,
-/// products, customers, locations, inventory_levels, inventory_items and events.
+/// products, customers, locations, inventory_levels, inventory_items, disputes and events.
 /// </summary>
 public sealed class ShopifyMock : VendorMock
 {
@@ -98,7 +98,7 @@ public sealed class ShopifyMock : VendorMock
 
     private IResult Run(JsonNode? query, JsonNode? variables)
     {
-        var lists = "orders products customers locations inventory_levels inventory_items events bulk webhooks"
+        var lists = "orders products customers locations inventory_levels inventory_items events disputes bulk webhooks"
             .Split(' ').ToDictionary(name => name, List);
         var result =
             Execute(new { query, variables, lists, Url, PageSize, Currency, CanReadAllOrders, BulkStatus, Denied });
@@ -122,6 +122,7 @@ public sealed class ShopifyMock : VendorMock
 
         Points -= requestedQueryCost;
         result["added"]!.AsArray().ToList().ForEach(one => Put($"{one!["list"]}", one["item"]!));
-        return Results.Json(result["body"]);
+        var response = Results.Json(result["body"]);
+        return result["added"]!.AsArray().Any(one => $"{one!["list"]}" == "orders") ? Written(response) : response;
     }
 }

@@ -215,7 +215,7 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
         await Connector.PullAsync();
         await Connector.PullAsync();
         Assert.Equal(
-            Enumerable.Repeat($"https://events.shop.example{Connector.Path}/webhook", 13),
+            Enumerable.Repeat($"https://events.shop.example{Connector.Path}/webhook", 15),
             Mock.List("webhooks").Select(one => $"{one["uri"]}"));
 
         Mock.WebhookSecret = Mock.ApiSecret;
@@ -308,6 +308,79 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
 
         Assert.Equal(["2026-03-01 GBP 5 5 5000 5000"], await ReadComparisonAsync());
     }
+
+    [Fact]
+    public async Task Transactions_become_payments_with_their_evidence()
+    {
+        JsonNode Transaction(int number, string kind, string status) => JsonNode.Parse($$"""
+            {"id":{{Id + number}},"kind":"{{kind}}","status":"{{status}}","amount":"10.00","created_at":"{{Day(1)}}Z",
+             "payment_id":"r{{number}}","receipt":{"latest_charge":{"object":"charge","id":"ch_{{number}}"} },
+             "payment_details":{"credit_card_bin":"424242","credit_card_number":"**** 000{{number}}",
+               "credit_card_expiration_month":4,"credit_card_expiration_year":2030,"credit_card_company":"Visa",
+               "credit_card_wallet":"apple_pay","avs_result_code":"Z","cvv_result_code":"M"} }
+            """)!;
+        JsonNode Flat(int flat) => new JsonObject { ["address1"] = "1 High Street", ["address2"] = $"Flat {flat}" };
+        JsonArray transactions =
+        [
+            Transaction(1, "sale", "failure").With("error_code", "pick_up_card"),
+            Transaction(2, "sale", "success").With("gateway", "gift_card"),
+            Transaction(3, "authorization", "success"),
+            Transaction(4, "capture", "success"),
+        ];
+        Mock.Put("orders", ShopifyOrder(Id).With("transactions", transactions).With("browser_ip", "203.0.113.7")
+            .With("billing_address", Flat(3)).With("shipping_address", Flat(99))
+            .With("risk", new JsonObject { ["recommendation"] = "CANCEL" }));
+
+        await Connector.PullAsync();
+
+        Assert.Equal([$"shopify-transaction-{Id + 1}", $"shopify-{Id}"], await ReadPaymentsAsync("paymentId"));
+        Assert.Equal(["false", "true"], await ReadPaymentsAsync("succeeded"));
+        Assert.Equal(["""["ch_1"]""", """["ch_3","r3"]"""], await ReadPaymentsAsync("otherIds"));
+        Assert.Equal(["partial", "partial"], await ReadPaymentsAsync("addressCheck"));
+        Assert.Equal(["apple_pay", "apple_pay"], await ReadPaymentsAsync("wallet"));
+        Assert.Equal("pick_up_card", (await ReadPaymentsAsync("declineCode"))[0]);
+        Assert.Equal("highest", (await ReadPaymentsAsync("providerRisk"))[1]);
+        Assert.Matches("ipHash\":\"", (await ReadPaymentsAsync("source"))[1]);
+        Assert.Distinct(await ReadPaymentsAsync("cardHash"));
+        Assert.NotEqual(await ReadPaymentsAsync("billingAddressHash"), await ReadPaymentsAsync("shippingAddressHash"));
+    }
+
+    [Fact]
+    public async Task Only_new_orders_are_screened_even_if_a_second_load_of_history_brings_them()
+    {
+        JsonNode Order(int number, int daysAgo) => ShopifyOrder(Id + number)
+            .With("created_at", Fixture.Clock.Now.AddDays(-daysAgo)).With("updated_at", Fixture.Clock.Now);
+        Mock.Put("orders", Order(0, daysAgo: 1));
+        await Connector.PullAsync();
+        await Connector.SendAsync("orders/updated", Order(1, daysAgo: 4));
+        await Connector.SendAsync("orders/create", Order(2, daysAgo: 0));
+        await Connector.WaitAsync();
+        Mock.Put("orders", Order(3, daysAgo: 0));
+        await Connector.PostAsync("/pull", new { from = "2026-01-01" });
+
+        Assert.Equal([true, true, false, false], (await ReadPaymentsAsync("backfill")).Select(one => one == "true"));
+    }
+
+    [Fact]
+    public async Task A_dispute_waits_for_its_order_and_a_pull_finds_its_outcome()
+    {
+        var dispute = JsonNode.Parse($$"""
+            {"id":{{Id + 1}},"order_id":{{Id}},"type":"chargeback","reason":"fraudulent","status":"needs_response",
+             "initiated_at":"{{Fixture.Clock.Now.AddDays(-20):s}}Z"}
+            """)!;
+        await Connector.SendAsync("disputes/create", dispute);
+        Mock.Put("orders", ShopifyOrder(Id));
+        Mock.Put("disputes", dispute);
+        await Connector.PullAsync();
+
+        Mock.Put("disputes", dispute.With("status", "won").With("finalized_on", Fixture.Clock.Now));
+        Advance(TimeSpan.FromMinutes(5));
+
+        Assert.Equal(["open", "won"], await ReadLogAsync("PaymentDisputed", "status"));
+        Assert.Equal([$"shopify-{Id}", $"shopify-{Id}"], await ReadLogAsync("PaymentDisputed", "paymentId"));
+    }
+
+    private Task<List<string>> ReadPaymentsAsync(string field) => ReadLogAsync("PaymentAttempted", field);
 
     private static bool HasCursor(string query) => query.Contains("after: \"", StringComparison.Ordinal);
 

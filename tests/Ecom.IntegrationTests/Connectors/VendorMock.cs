@@ -36,6 +36,12 @@ public abstract class VendorMock : IAsyncDisposable
     /// <summary>Returns a response that replaces the normal one, or null.</summary>
     public Func<HttpContext, IResult?>? Intercept { get; set; }
 
+    /// <summary>The number of requests that have changed an order.</summary>
+    public int Writes { get; private set; }
+
+    /// <summary>Whether each such request takes effect, but gets a gateway's error.</summary>
+    public bool LosesResponses { get; set; }
+
     /// <summary>The requests that break the vendor's schema. They fail the test when it ends.</summary>
     protected ConcurrentQueue<string> InvalidRequests { get; } = [];
 
@@ -85,6 +91,12 @@ public abstract class VendorMock : IAsyncDisposable
         text is null ? otherwise : int.Parse(text, CultureInfo.InvariantCulture);
 
     protected abstract IResult Respond(HttpContext http, string body);
+
+    protected IResult Written(IResult response)
+    {
+        Writes++;
+        return LosesResponses ? Results.StatusCode(504) : response;
+    }
 
     protected byte[] Sign(string text) =>
         HMACSHA256.HashData(Encoding.UTF8.GetBytes(WebhookSecret), Encoding.UTF8.GetBytes(text));

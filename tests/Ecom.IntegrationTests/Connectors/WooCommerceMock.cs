@@ -16,6 +16,8 @@ public sealed class WooCommerceMock : VendorMock
     /// <summary>Whether the host removes the Authorization header before WordPress sees it.</summary>
     public bool DropsAuthorization { get; set; }
 
+    public bool CanWrite { get; set; } = true;
+
     // All deliveries of one second have the same delivery id.
     public override SignedWebhook CreateWebhook(string topic, JsonNode item) => new(item.ToJsonString(), new()
     {
@@ -42,6 +44,11 @@ public sealed class WooCommerceMock : VendorMock
                 ? new { code = "woocommerce_rest_cannot_view", message = "Sorry, you cannot list resources." }
                 : new { code = "woocommerce_rest_authentication_error", message = "Consumer secret is invalid." };
             return Results.Json(error, statusCode: 401);
+        }
+
+        if (http.Request.Method != "GET")
+        {
+            return Write(path.Value![1..], JsonNode.Parse(body)!);
         }
 
         if (path.Value!.Split('/') is ["", "orders", var id])
@@ -71,5 +78,28 @@ public sealed class WooCommerceMock : VendorMock
         var size = Math.Min(PageSize, ParseNumber(query["per_page"], 10));
         http.Response.Headers["X-WP-TotalPages"] = $"{(items.Length + size - 1) / size}";
         return Results.Json(items.Skip((ParseNumber(query["page"], 1) - 1) * size).Take(size));
+    }
+
+    private IResult Write(string path, JsonNode change)
+    {
+        if (!CanWrite)
+        {
+            var message = "The API key provided does not have write permissions.";
+            return Results.Json(new { code = "woocommerce_rest_authentication_error", message }, statusCode: 401);
+        }
+
+        if (path.Split('/') is ["orders", _, "notes"])
+        {
+            Put(path, change.With("id", List(path).Length));
+            return Written(Results.Json(change, statusCode: 201));
+        }
+
+        var order = List("orders").Single(one => $"orders/{one["id"]}" == path);
+        var fields = change["meta_data"]!.AsArray()
+            .UnionBy(order["meta_data"]?.AsArray() ?? [], field => $"{field!["key"]}");
+        order["meta_data"] = new JsonArray([.. fields.Select(field => field!.DeepClone())]);
+        order["status"] = $"{change["status"] ?? order["status"]}";
+        Put("orders", order.With("date_modified_gmt", $"{ParseTime(order["date_modified_gmt"]).AddSeconds(1):s}"));
+        return Written(Results.Json(order));
     }
 }

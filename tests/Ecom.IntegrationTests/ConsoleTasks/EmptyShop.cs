@@ -3,9 +3,9 @@ using Ecom.IntegrationTests.Infrastructure;
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
 /// <summary>A system that has just been installed and holds no data.</summary>
-public sealed class EmptyShop() : TestShop("empty", keptFolder: null)
+public sealed class EmptyShop() : TestShop(NewId("empty"), keptFolder: null)
 {
-    private HostedSystem Services => field ??= new HostedSystem(Instance);
+    internal HostedSystem Services => field ??= new HostedSystem(Instance);
 
     protected override Task StartAsync() => Services.StartAsync(Settings);
 

@@ -23,6 +23,7 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
 {
     private readonly Backends _backends = new();
     private readonly Dictionary<string, ServiceHost> _hosts = [];
+    private readonly Dictionary<string, Func<Task<ServiceHost>>> _starts = [];
 
     /// <summary>Starts one service, given its name and settings.</summary>
     public static Task<ServiceHost> StartServiceAsync(
@@ -59,12 +60,20 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
             settings.Remove("Telemetry:ConsoleKey");
             settings["StaticWebAssets"] =
                 Path.ChangeExtension(ServicePrograms.BuiltProgram(service), "staticwebassets.runtime.json");
-            _hosts[service.Name] = await StartServiceAsync(
-                service.Name, settings, ServiceEnvironment.GetAddress(instance, service));
+            _starts[service.Name] = () =>
+                StartServiceAsync(service.Name, settings, ServiceEnvironment.GetAddress(instance, service));
+            _hosts[service.Name] = await _starts[service.Name]();
         }
 
         await Eventually.BeTrueAsync(async () => (await Task.WhenAll(
             _hosts.Keys.Select(name => ServiceProbe.ReadAsync(instance, name, default)))).All(status => status.Ready));
+    }
+
+    public async Task RestartAsync(string service)
+    {
+        await StopAsync(service);
+        _hosts[service] = await _starts[service]();
+        await Eventually.BeTrueAsync(async () => (await ServiceProbe.ReadAsync(instance, service, default)).Ready);
     }
 
     public async Task StopAsync(params string[] services)

@@ -138,14 +138,18 @@ public sealed class VendorMappingTests : IDisposable
     }
 
     [Theory]
-    [InlineData(Shopify, """{"cancelled_at":"2026-03-02T00:00:00Z"}""", "Order Cancelled")]
+    [InlineData(Shopify, """{"cancelled_at":"2026-03-02T00:00:00Z"}""", "Order Cancelled; Payment Attempted")]
     [InlineData(Shopify, """{"financial_status":"pending","fulfillment_status":"fulfilled"}""", "Order Completed")]
     [InlineData(Shopify, """{"financial_status":"pending"}""", "Order Cancelled; The order is not a sale: pending.")]
     [InlineData(Shopify, """{"financial_status":"expired"}""", "Order Cancelled; The order is not a sale: expired.")]
     [InlineData(Shopify, """{"test":true}""", "The order is not a sale: test.")]
     [InlineData(WooCommerce, """{"status":"trash"}""", "Order Cancelled")]
     [InlineData(WooCommerce, """{"status":"on-hold"}""", "Order Cancelled; The order is not a sale: on-hold.")]
-    [InlineData(WooCommerce, """{"status":"engraving","date_paid":"2026-03-15","refunds":[]}""", "Order Completed")]
+    [InlineData(WooCommerce, """{"status":"engraving","date_paid":"2026-03-15","refunds":[]}""",
+        "Order Completed; Payment Attempted")]
+    [InlineData(WooCommerce, """
+        {"status":"on-hold","refunds":[],"meta_data":[{"key":"ecom_fraud_review","value":"held"}]}
+        """, "Order Completed")]
     [InlineData(Stripe, """{"livemode":false}""", "The payment does not count: test.")]
     [InlineData(Stripe, """{"status":"pending"}""", "The payment does not count: pending.")]
     [InlineData(Stripe, """{"captured":false}""", "Payment Attempted")]
@@ -309,6 +313,81 @@ public sealed class VendorMappingTests : IDisposable
 
         Assert.All(results, one =>
             Assert.NotEqual(0, one.Events.Count + one.Products.Count + one.Skipped.Count + one.Errors.Count));
+    }
+
+    [Theory]
+    [InlineData(Shopify, "{}", "shopify-1 #1 57 True -")]
+    [InlineData(Shopify, """{"payment_gateway_names":["gift_card","paypal"]}""", "shopify-1 #1 57 True -")]
+    [InlineData(Shopify, """{"payment_gateway_names":["Bank Deposit"]}""", "")]
+    [InlineData(Shopify, """{"source_name":"pos"}""", "")]
+    [InlineData(Shopify, """{"transactions":[{"kind":"sale","status":"pending"}]}""", "")]
+    [InlineData(WooCommerce, "{}", "woocommerce-W7 W7 48 True [ch_1]")]
+    [InlineData(WooCommerce, """{"transaction_id":"not known"}""", "woocommerce-W7 W7 48 True -")]
+    [InlineData(WooCommerce, """{"status":"failed"}""", "woocommerce-W7-failed W7 48 False -")]
+    [InlineData(WooCommerce, """{"status":"failed","date_paid":"2026-03-15"}""", "woocommerce-W7 W7 48 True [ch_1]")]
+    [InlineData(WooCommerce, """{"status":"on-hold","meta_data":[{"key":"_stripe_charge_captured","value":"no"}]}""",
+        "woocommerce-W7 W7 48 True [ch_1]")]
+    [InlineData(WooCommerce, """{"status":"pending"}""", "")]
+    [InlineData(WooCommerce, """{"payment_method":"cod"}""", "")]
+    public void An_order_gives_its_online_attempts_to_pay(Vendor vendor, string changes, string expected)
+    {
+        var payments = Read(vendor, Order, With(GetExample(vendor).Json, changes), "Payment Attempted");
+
+        Assert.Equal(expected, Show(payments, "payment_id order_id amount succeeded other_ids"));
+    }
+
+    [Fact]
+    public void A_failed_order_has_its_buyer_and_its_gift_cards()
+    {
+        var order = With(WooOrder, """
+            {"status":"failed","customer_ip_address":"203.0.113.7","shipping":{"address_1":"","city":"Leeds"},
+             "billing":{"email":"a@x.example","address_1":"1 High St","address_2":"Flat 3","postcode":"LS1"},
+             "line_items":[{"sku":"G","quantity":1,"total":"48","meta_data":[{"key":"pw_gift_card_amount"}]}]}
+            """);
+
+        var payment = Read(WooCommerce, Order, order, "Payment Attempted");
+
+        Assert.Equal(
+            "shop a@x.example {False 203.0.113.7} 1 High St Flat 3 LS1 - [{G 48 1 gift_card}]",
+            Show(payment, "reported_by email context billing_address shipping_address products"));
+    }
+
+    [Theory]
+    [InlineData("failed", "pass", "partial stolen_card -")]
+    [InlineData("succeeded", "unavailable", "fail - [pi_1]")]
+    public void A_Stripe_charge_keeps_its_evidence(string status, string postcode, string expected)
+    {
+        var export = _files.Read(
+            "id,Created (UTC),Amount,Currency,Status,PaymentIntent ID,Card Address Line1,Card Address Line2,Risk Level,"
+            + "Card AVS Line1 Status,Card AVS Zip Status,Decline Reason,Payment Source Type,Card Tokenization Method\n"
+            + $"ch_1,2026-03-01,9,eur,{status},pi_1,High St,Flat 3,highest,fail,{postcode},stolen_card,card,apple_pay");
+        var charge = With(StripeCharge, $$"""
+            {"status":"{{status}}","outcome":{"risk_level":"highest","reason":"stolen_card"},
+             "billing_details":{"address":{"line1":"High St","line2":"Flat 3"} },
+             "payment_method_details":{"type":"card","card":{"wallet":{"type":"apple_pay"},
+              "checks":{"address_line1_check":"fail","address_postal_code_check":"{{postcode}}"} } } }
+            """);
+
+        const string Fields =
+            "reported_by billing_address provider_risk payment_method wallet avs_result decline_code other_ids";
+        Assert.All(
+            [Events(export, "Payment Attempted"), Read(Stripe, Charge, charge, "Payment Attempted")],
+            one => Assert.Equal($"provider High St Flat 3 highest card apple_pay {expected}", Show(one, Fields)));
+    }
+
+    [Theory]
+    [InlineData(Dispute, """{"status":"won","reason":"general"}""", "x_1 won - general")]
+    [InlineData(FraudWarning, """{"object":"radar.early_fraud_warning","fraud_type":"misc"}""",
+        "x_1 warning fraud misc")]
+    [InlineData(Refund, """{"status":"succeeded","reason":"fraudulent"}""", "x_1 refunded - fraudulent")]
+    [InlineData(Refund, """{"status":"succeeded","reason":"duplicate"}""", "")]
+    public void Stripes_reports_of_fraud_have_an_id_and_a_status(VendorResource resource, string json, string expected)
+    {
+        var report = With(json, """{"id":"x_1","charge":"ch_1","created":1772359200,"amount":100}""");
+
+        var disputes = Read(Stripe, resource, report, "Payment Disputed");
+
+        Assert.Equal(expected, Show(disputes, "dispute_id status category reason"));
     }
 
     private static (VendorResource Resource, string Json) GetExample(Vendor vendor) => vendor switch

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors.Holds;
 using Ecom.Ingestion.Connectors.Protocols;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Storage.Audit;
@@ -7,7 +8,8 @@ using Ecom.Storage.Audit;
 namespace Ecom.Ingestion.Connectors.Deliveries;
 
 /// <summary>Decides what a delivery means, and adds the resulting events and products to it.</summary>
-internal sealed class DeliveryMapping(IBuyerErasure erasure, ProductIndex products, IServiceProvider services)
+internal sealed class DeliveryMapping(
+    IBuyerErasure erasure, ProductIndex products, HoldStore holds, IServiceProvider services)
 {
     public async Task MapAsync(
         Connector connector, Delivery delivery, VendorObjectCache objects, CancellationToken cancellation)
@@ -15,13 +17,7 @@ internal sealed class DeliveryMapping(IBuyerErasure erasure, ProductIndex produc
         var (vendor, json) = (connector.Protocol.Vendor, delivery.Json);
         var kind = connector.Protocol.GetKind(delivery.Topic)!.Value;
         CheckBody(kind, json);
-        var options = new VendorOptions
-        {
-            Now = delivery.ReceivedAt,
-            Backfill = delivery.Source == Sources.History,
-            CashOnDelivery = connector.Settings.CashOnDelivery,
-            ShopUrl = connector.Settings.Url is { } url ? new Uri(url) : null,
-        };
+        var options = GetOptions(connector, delivery);
         var identities = new ProductIdentities(objects, products, cancellation);
         var catalogue = new CatalogueMapping(vendor, options, objects, identities, delivery, cancellation);
         switch (kind)
@@ -32,11 +28,16 @@ internal sealed class DeliveryMapping(IBuyerErasure erasure, ProductIndex produc
             case ItemKind.Order:
                 Read(options with { ProductIds = await catalogue.FindProductsAsync() });
                 SaveOrderNumber(delivery, objects);
-                break;
-            case ItemKind.Refund when vendor == Vendor.Shopify:
-                if (await FindOrderAsync(delivery, "order_id", objects, cancellation) is { } refunded)
+                if (WooCommerceHolds.WasLifted(json))
                 {
-                    Read(options with { OrderId = refunded, ProductIds = await catalogue.FindProductsAsync() });
+                    await holds.RecordLiftAsync(connector.Id, json.Integer("id"), cancellation);
+                }
+
+                break;
+            case ItemKind.Refund or ItemKind.Dispute when vendor == Vendor.Shopify:
+                if (await FindOrderAsync(delivery, "order_id", objects, cancellation) is { } order)
+                {
+                    Read(options with { OrderId = order, ProductIds = await catalogue.FindProductsAsync() });
                 }
 
                 break;
@@ -66,6 +67,17 @@ internal sealed class DeliveryMapping(IBuyerErasure erasure, ProductIndex produc
         }
     }
 
+    private static VendorOptions GetOptions(Connector connector, Delivery delivery) => new()
+    {
+        Now = delivery.ReceivedAt,
+        Backfill = delivery.Source == Sources.History,
+
+        // Loading the history again must not hide the orders that were placed since the last pull.
+        ScreenedFrom = delivery.Source == Sources.History ? connector.Pull.FinishedAt : connector.ScreenedFrom,
+        CashOnDelivery = connector.Settings.CashOnDelivery,
+        ShopUrl = connector.Settings.Url is { } url ? new Uri(url) : null,
+    };
+
     // Shopify and WooCommerce do not sign the topic, so a copy of an update must not pass for a deletion or erasure.
     private static void CheckBody(ItemKind kind, JsonElement json)
     {
@@ -92,7 +104,7 @@ internal sealed class DeliveryMapping(IBuyerErasure erasure, ProductIndex produc
         _ => "The app was uninstalled from the shop. Install it again, or delete this connector.",
     };
 
-    // Refunds and deletions name an order by the vendor's internal id, but events name it by its number.
+    // Refunds, disputes and deletions name an order by the vendor's internal id, but events name it by its number.
     private static void SaveOrderNumber(Delivery delivery, VendorObjectCache objects)
     {
         var order = delivery.Events.Select(json => JsonElement.Parse(json.Span))

@@ -26,6 +26,7 @@ internal sealed class StripeProtocol : VendorProtocol
         ["refund.updated"] = ItemKind.Refund,
         ["refund.failed"] = ItemKind.Refund,
         ["charge.dispute.created"] = ItemKind.Dispute,
+        ["charge.dispute.updated"] = ItemKind.Dispute,
         ["charge.dispute.closed"] = ItemKind.Dispute,
         ["radar.early_fraud_warning.created"] = ItemKind.FraudWarning,
     };

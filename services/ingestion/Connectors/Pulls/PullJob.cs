@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Imports;
@@ -24,7 +23,6 @@ internal sealed partial class PullJob(
     // A webhook waits behind the pulled objects that are pending.
     private const int MaxPending = 2_000;
     private const int MaxSingleFailures = 3;
-    private const int MaxRetrySeconds = 3_600;
 
     /// <summary>Looks for due pulls now.</summary>
     public void Notify() => Wake();
@@ -92,7 +90,7 @@ internal sealed partial class PullJob(
     private PullState HandleError(PullState pull, ApiResponse? response, string error)
     {
         var (request, now) = (pull.Requests[0], clock.GetUtcNow());
-        var retryAfter = response is null ? null : GetRetryAfter(response, now);
+        var retryAfter = response?.GetRetryAfter(now);
         return response?.Status switch
         {
             429 => pull.Fail(pull.Failures < 5 ? null : error, now, retryAfter),
@@ -113,15 +111,6 @@ internal sealed partial class PullJob(
 
     private PullState Advance(PullState pull, PulledPage page) =>
         pull.Advance(page, clock.GetUtcNow(), options.Value.Connectors.PullInterval);
-
-    // Shopify sends seconds with a fraction, which the standard does not allow.
-    private static TimeSpan? GetRetryAfter(ApiResponse response, DateTimeOffset now)
-    {
-        var seconds = double.TryParse(response.GetHeader("Retry-After"), CultureInfo.InvariantCulture, out var number)
-            ? number
-            : (response.Headers.RetryAfter?.Date - now)?.TotalSeconds;
-        return seconds >= 0 ? TimeSpan.FromSeconds(Math.Clamp(seconds.Value, 1, MaxRetrySeconds)) : null;
-    }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The pull of connector {Connector} has stopped: {Error}")]
     private partial void LogStopped(string connector, string error);

@@ -101,12 +101,15 @@ internal sealed record PullState
         };
     }
 
-    /// <summary>Schedules another attempt, after a delay that doubles from 10 seconds to about 10 minutes.</summary>
+    /// <summary>Returns a delay that doubles with each failure, from 10 seconds to about 10 minutes.</summary>
+    public static TimeSpan GetDelay(int failures) => TimeSpan.FromSeconds(10 << Math.Min(failures, 6));
+
+    /// <summary>Schedules another attempt.</summary>
     public PullState Fail(string? error, DateTimeOffset now, TimeSpan? retryAfter = null) => this with
     {
         Error = error,
         Failures = Failures + 1,
-        NextAt = now + (retryAfter ?? TimeSpan.FromSeconds(10 << Math.Min(Failures, 6))),
+        NextAt = now + (retryAfter ?? GetDelay(Failures)),
     };
 }
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
@@ -36,10 +37,10 @@ internal sealed class VendorClient(IOptions<IngestionOptions> options, IOptions<
         var response = await (connector.Protocol.Vendor switch
         {
             Vendor.Shopify => SendToShopifyAsync(connector, url, body, cancellation),
-            Vendor.WooCommerce => SendToWooCommerceAsync(connector, url, cancellation),
+            Vendor.WooCommerce => SendToWooCommerceAsync(connector, url, body, cancellation),
             _ => SendAsync(url, body, [.. bearer, ("Stripe-Version", StripeVersion)], cancellation),
         });
-        return response is { Status: 200, Body.ValueKind: not JsonValueKind.Undefined }
+        return response is { Status: 200 or 201, Body.ValueKind: not JsonValueKind.Undefined }
             ? response
             : throw new VendorException(response);
     }
@@ -108,20 +109,20 @@ internal sealed class VendorClient(IOptions<IngestionOptions> options, IOptions<
 
     // The query can end up in the shop's logs, so it has the credentials only if WooCommerce did not see the header.
     private async Task<ApiResponse> SendToWooCommerceAsync(
-        Connector connector, string url, CancellationToken cancellation)
+        Connector connector, string url, object? body, CancellationToken cancellation)
     {
         var (shop, key, secret) = (connector.Settings.Url!, connector.Secrets.ApiKey!, connector.Secrets.ApiSecret!);
         var basic = $"Basic {Convert.ToBase64String(Encoding.UTF8.GetBytes($"{key}:{secret}"))}";
         if (!_dropsAuthorization.GetValueOrDefault(shop)
-            && await SendAsync(url, null, [("Authorization", basic)], cancellation) is var first
+            && await SendAsync(url, body, [("Authorization", basic)], cancellation) is var first
             && (first.Status != 401 || first.Body.Text("code") is null or "woocommerce_rest_authentication_error"))
         {
             return first;
         }
 
         var query = new Dictionary<string, string?> { ["consumer_key"] = key, ["consumer_secret"] = secret };
-        var response = await SendAsync(QueryHelpers.AddQueryString(url, query), null, [], cancellation);
-        _dropsAuthorization[shop] = response.Status == 200;
+        var response = await SendAsync(QueryHelpers.AddQueryString(url, query), body, [], cancellation);
+        _dropsAuthorization[shop] = response.Status is 200 or 201;
         return response;
     }
 
@@ -142,7 +143,18 @@ internal sealed class VendorClient(IOptions<IngestionOptions> options, IOptions<
 /// <summary>A response of a vendor's API. Its body is undefined if it is not JSON.</summary>
 internal sealed record ApiResponse(int Status, HttpResponseHeaders Headers, JsonElement Body, string? Message)
 {
+    private const int MaxRetrySeconds = 3_600;
+
     public string GetHeader(string name) => Headers.NonValidated.TryGetValues(name, out var values) ? $"{values}" : "";
+
+    // Shopify sends seconds with a fraction, which the standard does not allow.
+    public TimeSpan? GetRetryAfter(DateTimeOffset now)
+    {
+        var seconds = double.TryParse(GetHeader("Retry-After"), CultureInfo.InvariantCulture, out var number)
+            ? number
+            : (Headers.RetryAfter?.Date - now)?.TotalSeconds;
+        return seconds >= 0 ? TimeSpan.FromSeconds(Math.Clamp(seconds.Value, 1, MaxRetrySeconds)) : null;
+    }
 }
 
 /// <summary>A connector's access to its vendor, for one step of a pull.</summary>

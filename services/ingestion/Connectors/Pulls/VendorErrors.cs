@@ -35,7 +35,7 @@ internal static partial class VendorErrors
         return CleanText.Clean(message);
     }
 
-    public static string Describe(Connector connector, string list, Exception error)
+    public static string Describe(Connector connector, string list, Exception error, string? ifDenied = null)
     {
         var vendor = connector.Protocol.Vendor;
         var notFound = $"The API of {vendor} was not found at {connector.Settings.Url}. Check the address.";
@@ -52,7 +52,7 @@ internal static partial class VendorErrors
             _ when Says("shop_not_permitted") => "The app belongs to another organization than the store. Create it in "
                 + "the store's own organization, or enter an access token as the secret.",
             _ when Says("app_not_installed") => "Install the app in the store.",
-            401 when Says("permission") => "Give the key the permission to read.",
+            401 when Says("permission") => ifDenied ?? "Give the key the permission to read.",
             401 => $"{vendor} rejected the credentials. They are wrong or revoked. Enter new ones.",
             402 or 423 => $"The account is frozen or locked. Its owner must settle that with {vendor}.",
             403 when response.Body.ValueKind == JsonValueKind.Undefined =>
@@ -60,6 +60,7 @@ internal static partial class VendorErrors
             403 when Says(" plan") => $"The store's plan excludes some or all of its {list}. Change the plan, or "
                 + "import an export of them.",
             403 when Says("not approved") => $"Ask {vendor} to approve the app for protected customer data.",
+            403 when ifDenied is not null => ifDenied,
             403 => $"{vendor} does not allow these credentials to read {list}. Grant the permission, and then load the "
                 + "history again.",
             >= 300 and < 400 =>

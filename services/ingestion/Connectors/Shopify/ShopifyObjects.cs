@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Import.Vendors;
@@ -19,6 +20,7 @@ internal static class ShopifyObjects
             "orders" => [VendorItem.Create(list, ToOrder(node, children))],
             "products" => [VendorItem.Create(list, ToProduct(node, children)), .. children.Select(ToCost)],
             "customers" => [VendorItem.Create(list, ToCustomer(node))],
+            "disputes" => node.Text("order.id") is null ? [] : [VendorItem.Create(list, ToDispute(node))],
             "inventory_levels" => [VendorItem.Create(list, ToLevel(node))],
 
             // Shopify ignores a filter that it does not understand.
@@ -32,6 +34,8 @@ internal static class ShopifyObjects
         var order = Convert(node)!;
         order["line_items"] = ToArray(lines, (line, json) => line["variant_id"] = GetId(json.Text("variant.id")));
         order["shipping_lines"] = Convert(node.At("shippingLine")) is { } line ? new JsonArray(line) : [];
+        order["transactions"] = ToArray(node.Items("transactions"), (transaction, json) =>
+            transaction["receipt"] = ToReceipt($"{json.At("receipt")}"));
         order["customer"] = ToCustomer(node.At("customer"));
         order["landing_site"] = node.Text("customerJourneySummary.lastVisit.landingPage");
         order["referring_site"] = node.Text("customerJourneySummary.lastVisit.referrerUrl");
@@ -93,6 +97,23 @@ internal static class ShopifyObjects
         customer?["phone"] = node.Text("defaultPhoneNumber.phoneNumber");
         return customer;
     }
+
+    // A receipt is the gateway's own JSON, inside a string.
+    private static JsonObject? ToReceipt(string text) =>
+        text is ['{', ..] && VendorJson.Parse(Encoding.UTF8.GetBytes(text)) is { ValueKind: JsonValueKind.Object } json
+            ? JsonObject.Create(json)
+            : null;
+
+    private static object ToDispute(JsonElement dispute) => new
+    {
+        id = GetId(dispute.Text("id")),
+        order_id = GetId(dispute.Text("order.id")),
+        type = dispute.Text("type")?.ToLowerInvariant(),
+        status = dispute.Text("status")?.ToLowerInvariant(),
+        reason = dispute.Text("reasonDetails.reason")?.ToLowerInvariant(),
+        initiated_at = dispute.Text("initiatedAt"),
+        finalized_on = dispute.Text("finalizedOn"),
+    };
 
     private static VendorItem ToCost(JsonElement variant) => VendorItem.Create("inventory_items", new
     {

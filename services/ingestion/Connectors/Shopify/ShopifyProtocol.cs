@@ -49,6 +49,7 @@ internal sealed partial class ShopifyProtocol : VendorProtocol
         ["orders"] or ["orders", "create" or "paid" or "updated" or "cancelled" or "fulfilled"] => ItemKind.Order,
         ["orders", "delete"] => ItemKind.DeletedOrder,
         ["refunds", "create"] => ItemKind.Refund,
+        ["disputes"] or ["disputes", "create" or "update"] => ItemKind.Dispute,
         ["products"] or ["products", "create" or "update"] => ItemKind.Product,
         ["products", "delete"] => ItemKind.DeletedProduct,
         ["locations"] or ["locations", "create" or "update"] => ItemKind.Location,
@@ -78,6 +79,7 @@ internal sealed partial class ShopifyProtocol : VendorProtocol
             new("products", way),
             new("customers", way),
             new("orders", way, IsRequired: true),
+            new("disputes", ShopifyReader.Pages),
         ];
     }
 

@@ -8,8 +8,11 @@ namespace Ecom.Ingestion.Connectors.Shopify;
 /// <remarks>A query may cost 1,000 points, about one for each object that it can return.</remarks>
 internal static class ShopifyQueries
 {
+    // Disputes cannot be listed by their last change, so each pull reads all that may have been open.
+    private const int DisputeDays = 180;
+
     private const string Money = "{ shopMoney { amount } }";
-    private const string Address = "countryCode: countryCodeV2 provinceCode city phone address1 zip";
+    private const string Address = "countryCode: countryCodeV2 provinceCode city phone address1 address2 zip";
 
     private const string Account = $"firstName lastName createdAt updatedAt defaultAddress {{ {Address} }}";
 
@@ -31,6 +34,21 @@ internal static class ShopifyQueries
         totalPriceSet {Money} totalRefundedSet {Money}
         """;
 
+    private const string Transaction = $$"""
+        id kind status gateway manualPaymentGateway paymentId errorCode createdAt processedAt receipt: receiptJson
+        amountSet {{Money}}
+        paymentDetails {
+            ... on BasePaymentDetails { paymentMethodName }
+            ... on CardPaymentDetails {
+                avsResultCode cvvResultCode creditCardBin: bin creditCardCompany: company creditCardNumber: number
+                creditCardExpirationMonth: expirationMonth creditCardExpirationYear: expirationYear
+                creditCardWallet: wallet
+            }
+        }
+        """;
+
+    private const string Dispute = "id type status initiatedAt finalizedOn reasonDetails { reason } order { id }";
+
     private const string Order = $$"""
         {{Totals}} createdAt updatedAt edited email phone taxesIncluded sourceName paymentGatewayNames discountCodes
         fulfillmentStatus: displayFulfillmentStatus
@@ -40,6 +58,7 @@ internal static class ShopifyQueries
         noteAttributes: customAttributes { name: key value }
         customerJourneySummary { lastVisit { landingPage referrerUrl } }
         shippingLine { {{Shipping}} } refunds { id }
+        browserIp: clientIp risk { recommendation } transactions { {{Transaction}} }
         """;
 
     private const string Line = $$"""
@@ -97,6 +116,10 @@ internal static class ShopifyQueries
         "events" => new("events", 250, "... on BasicEvent { action subjectType subjectId }")
         {
             Arguments = Since("action:destroy subject_type:PRODUCT created_at", range.Since),
+        },
+        "disputes" => new("disputes", 100, Dispute)
+        {
+            Arguments = Since("initiated_at", range.Since.AddDays(-DisputeDays)),
         },
         "inventory_levels" => Levels with { Arguments = Since("updated_at", range.CatalogueSince) },
         "locations" => new("locations", 250, "id name") { Arguments = "includeLegacy: true" },

@@ -11,20 +11,31 @@ internal static class ShopifySetup
         "Shopify returns only the orders of the last 60 days, because the app lacks the scope read_all_orders. "
         + "Add the scope and load the history again, or import an export of the older orders.";
 
+    // Shopify hides the fulfilment orders that the scopes do not cover, so a hold would miss them without an error.
+    public static readonly string[] HoldScopes =
+        ["write_orders", "write_merchant_managed_fulfillment_orders", "write_third_party_fulfillment_orders"];
+
     private static readonly string[] _topics =
     [
         "ORDERS_CREATE", "ORDERS_UPDATED", "ORDERS_DELETE", "PRODUCTS_CREATE", "PRODUCTS_UPDATE", "PRODUCTS_DELETE",
         "INVENTORY_LEVELS_UPDATE", "INVENTORY_LEVELS_DISCONNECT", "CUSTOMERS_CREATE", "CUSTOMERS_UPDATE",
-        "CUSTOMERS_DELETE", "CUSTOMERS_EMAIL_MARKETING_CONSENT_UPDATE", "APP_UNINSTALLED",
+        "CUSTOMERS_DELETE", "CUSTOMERS_EMAIL_MARKETING_CONSENT_UPDATE", "APP_UNINSTALLED", "DISPUTES_CREATE",
+        "DISPUTES_UPDATE",
     ];
 
     public static async Task<PulledPage> ReadShopAsync(ShopifyApi api)
     {
         var data = await api.QueryAsync("{ shop { currencyCode } currentAppInstallation { accessScopes { handle } } }");
         var scopes = data.Items("currentAppInstallation.accessScopes").Select(scope => scope.Text("handle"));
+        List<string> warnings = scopes.Contains("read_all_orders") ? [] : [RecentOrdersOnly];
+        if (api.Vendor.Connector.Settings.HoldOrders && HoldScopes.Except(scopes).ToArray() is [_, ..] missing)
+        {
+            warnings.Add($"To hold orders, the app also needs these scopes: {string.Join(", ", missing)}.");
+        }
+
         return new PulledPage([VendorItem.Create("shop", new { currency = data.Text("shop.currencyCode") })], [])
         {
-            Warning = scopes.Contains("read_all_orders") ? null : RecentOrdersOnly,
+            Warning = warnings is [] ? null : string.Join(' ', warnings),
         };
     }
 

@@ -1,0 +1,211 @@
+using System.Text.Json.Nodes;
+using Ecom.Cli.Services;
+using Ecom.Hosting.Keys;
+using Ecom.IntegrationTests.Connectors;
+using Ecom.Storage.Customers;
+using Ecom.Testing;
+using Microsoft.AspNetCore.Http;
+using Xunit;
+using static Ecom.IntegrationTests.Connectors.VendorSamples;
+
+namespace Ecom.IntegrationTests.ConsoleTasks;
+
+/// <summary>A shop without a programmer has its suspicious orders held, and releases them in the console.</summary>
+[Trait("Length", "Long")]
+public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, IAsyncLifetime
+{
+    private readonly long _id = NewId();
+    private readonly DateTime _placedAt = DateTime.UtcNow;
+    private VendorMock _mock = null!;
+    private TestConnector _connector = null!;
+
+    private HttpClient Ingestion { get; } = new()
+    {
+        BaseAddress = shop.GetAddress("ingestion"),
+        DefaultRequestHeaders = { { "X-Api-Key", ApiKeyFile.Read(shop.Instance)["admin"] } },
+    };
+
+    private ShopApi Admin => shop.As(Roles.Admin);
+
+    private bool IsShopify => _mock is ShopifyMock;
+
+    private string Number => IsShopify ? $"#{_id}" : $"W{_id}";
+
+    private JsonNode InShop => _mock.List("orders").Single(order => (long)order["id"]! == _id);
+
+    private string ShopState => IsShopify
+        ? $"{InShop["holds"]?.ToJsonString()} {InShop["tags"]?.ToJsonString()}".Replace('"', '\'')
+        : $"{InShop["status"]} {InShop["meta_data"]?[0]!["value"]}";
+
+    // A list holds the buyer, so that the tests do not depend on the default rules.
+    public async Task InitializeAsync()
+    {
+        var (name, value) = ($"watched_{_id}", $"buyer{_id}@shop.example");
+        await Admin.PostAsync(
+            "fraud", "/v1/lists", new { name, entity = "email", action = "Review", description = "Watched buyers" });
+        await Admin.PostAsync("fraud", $"/v1/lists/{name}/entries", new { value, reason = "Watched" });
+    }
+
+    public async Task DisposeAsync()
+    {
+        await Admin.DeleteAsync("ingestion", _connector.Path);
+        Ingestion.Dispose();
+        await _mock.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData(true, "['ecom-fraud-review'] ['ecom-fraud-review']", "[] []", 4)]
+    [InlineData(false, "on-hold held", "processing cleared", 3)]
+    public async Task An_order_is_held_and_released_once_despite_a_missing_permission_rate_limits_and_a_restart(
+        bool isShopify, string held, string released, int writes)
+    {
+        await ConnectAsync(isShopify, holdOrders: false);
+        (_mock as WooCommerceMock)?.CanWrite = false;
+        (_mock as ShopifyMock)?.Denied["fulfillmentOrderHold"] = "Access denied for fulfillmentOrderHold field.";
+        var caseId = await PlaceAsync(CreateOrder());
+        Assert.Null(await ReadHoldAsync());
+
+        await using var owner = await shop.OpenAsync(Roles.Admin, $"/connectors/{_connector.Id}");
+        await owner.Button("Hold suspicious orders").ClickAsync();
+        await owner.SubmitAsync();
+        await owner.SeeAsync("An order could not be held or released");
+        await owner.CheckLayoutAsync($"holds-{_mock.Vendor}");
+        await using var analyst = await shop.OpenAsync(Roles.Fraud, $"/fraud/cases/{caseId}");
+        var card = analyst.Card("Orders in your shop");
+        await analyst.SeeAsync(isShopify ? "write_merchant_managed_fulfillment_orders" : "Read/Write", card);
+
+        _mock.Intercept = Throttle;
+        (_mock as WooCommerceMock)?.CanWrite = true;
+        (_mock as ShopifyMock)?.Denied.Clear();
+        await owner.Button("Pull now").ClickAsync();
+        await analyst.SeeAsync("status 429", card);
+        Assert.Equal(0, _mock.Writes);
+
+        (_mock.LosesResponses, _mock.Intercept) = (true, null);
+        await Eventually.BeTrueAsync(() => Task.FromResult(_mock.Writes > 0));
+        await shop.Services.RestartAsync("ingestion");
+        _mock.LosesResponses = false;
+        await _connector.PostAsync("/pull");
+        await analyst.SeeAsync("Put on hold", card);
+        await analyst.CheckLayoutAsync($"case-holds-{_mock.Vendor}");
+        Assert.Equal(held, ShopState);
+
+        await UpdateAsync(InShop);
+        var order = await Admin.GetAsync("ingestion", $"/v1/orders/{Uri.EscapeDataString(Number)}");
+        Assert.Equal("placed", $"{order["status"]}");
+
+        await analyst.Button("Genuine").First.ClickAsync();
+        await analyst.SubmitAsync();
+        await WaitForAsync("released");
+        await analyst.GoToAsync($"/fraud/cases/{caseId}");
+        await analyst.SeeAsync("Released", card);
+        Assert.Equal((released, writes), (ShopState, _mock.Writes));
+    }
+
+    [Theory]
+    [InlineData(true, "['staff'] []")]
+    [InlineData(false, "on-hold cleared")]
+    public async Task A_hold_of_the_staff_outlasts_the_verdict(bool isShopify, string expected)
+    {
+        await ConnectAsync(isShopify);
+        var caseId = await PlaceAsync(CreateOrder());
+        await WaitForAsync("held");
+        if (isShopify)
+        {
+            await UpdateAsync(InShop.With("holds", new JsonArray("ecom-fraud-review", "staff")));
+        }
+        else
+        {
+            // The order is on hold again before Ecom reads it, so only the webhook shows the change.
+            await _connector.SendAsync("order.updated", InShop.With("status", "processing"));
+            await WaitForAsync("not_held");
+        }
+
+        await _connector.ChangeAsync(new { holdOrders = false });
+        await CloseAsync(caseId, "false_positive");
+
+        Assert.Matches("someone else", $"{(await WaitForAsync("released"))["detail"]}");
+        Assert.Equal(expected, ShopState);
+    }
+
+    [Theory]
+    [InlineData(true, " ['ecom-fraud-review']")]
+    [InlineData(false, "completed flagged")]
+    public async Task A_shipped_order_is_only_tagged(bool isShopify, string expected)
+    {
+        await ConnectAsync(isShopify);
+
+        await PlaceAsync(CreateOrder().With("fulfillment_status", "fulfilled").With("status", "completed"));
+
+        Assert.Matches("already", $"{(await WaitForAsync("not_held"))["detail"]}");
+        Assert.Equal(expected, ShopState);
+    }
+
+    [Theory]
+    [InlineData("confirmed_fraud")]
+    [InlineData("inconclusive")]
+    public async Task An_order_stays_held_until_each_of_its_payments_is_genuine(string outcome)
+    {
+        JsonNode Sale(int amount) => new JsonObject { ["id"] = _id + amount, ["amount"] = amount }
+            .With("kind", "sale").With("status", "success").With("created_at", _placedAt);
+        await ConnectAsync(isShopify: true);
+        var caseId = await PlaceAsync(CreateOrder().With("transactions", new JsonArray(Sale(4), Sale(6))), payments: 2);
+        await WaitForAsync("held");
+
+        await CloseAsync(caseId, outcome);
+        await Admin.PostAsync("fraud", "/v1/labels", new { paymentId = $"shopify-{_id}", fraud = false });
+        var orders = await Admin.PostAsync("fraud", HeldOrderSearch.Path, new HeldOrderSearch([Number]));
+        Assert.True((bool)orders.AsArray().Single(one => $"{one!["orderId"]}" == Number)!["isHeld"]!);
+
+        var paymentId = $"shopify-transaction-{_id + 6}";
+        await Admin.PostAsync("fraud", "/v1/labels", new { paymentId, fraud = false });
+        await WaitForAsync("released");
+
+        await Admin.PostAsync("ingestion", $"/v1/customers/{_id}/erase");
+        Assert.Null(await ReadHoldAsync());
+    }
+
+    private static IResult Throttle(HttpContext http)
+    {
+        http.Response.Headers.RetryAfter = "1";
+        return Results.StatusCode(429);
+    }
+
+    private async Task ConnectAsync(bool isShopify, bool holdOrders = true)
+    {
+        _mock = isShopify ? await VendorMock.StartAsync<ShopifyMock>() : await VendorMock.StartAsync<WooCommerceMock>();
+        _connector = await TestConnector.CreateAsync(Ingestion, _mock);
+        await _connector.ChangeAsync(new { _mock.Url, _mock.ApiKey, _mock.ApiSecret, holdOrders });
+        await _connector.WaitAsync();
+    }
+
+    private JsonNode CreateOrder() => IsShopify
+        ? ShopifyOrder(_id).With("created_at", _placedAt).With("updated_at", _placedAt)
+        : WooOrder(_id).With("date_created_gmt", $"{_placedAt:s}").With("date_modified_gmt", $"{_placedAt:s}");
+
+    private async Task UpdateAsync(JsonNode order)
+    {
+        _mock.Put("orders", order);
+        await _connector.SendAsync(IsShopify ? "orders/updated" : "order.updated", order);
+        await _connector.WaitAsync();
+    }
+
+    /// <returns>The id of the order's case.</returns>
+    private async Task<string> PlaceAsync(JsonNode order, int payments = 1)
+    {
+        await UpdateAsync(order);
+        var found = await Eventually.ReadAsync(
+            () => Admin.GetAsync("fraud", $"/v1/decisions?order={Uri.EscapeDataString(Number)}"),
+            all => all.AsArray().Count(one => one!["caseId"] is not null) == payments);
+        return $"{found[0]!["caseId"]}";
+    }
+
+    private Task<JsonNode> CloseAsync(string caseId, string outcome) =>
+        Admin.PostAsync("fraud", $"/v1/cases/{caseId}/close", new { outcome });
+
+    private async Task<JsonNode?> ReadHoldAsync() =>
+        (await Admin.GetAsync("ingestion", $"/v1/order-holds?connectorId={_connector.Id}")).AsArray().SingleOrDefault();
+
+    private async Task<JsonNode> WaitForAsync(string state) =>
+        (await Eventually.ReadAsync(ReadHoldAsync, hold => (string?)hold?["state"] == state))!;
+}
