@@ -63,11 +63,11 @@ internal static class ShopifyPayments
         return new VendorEvents { Events = [disputed.Json] };
     }
 
-    // A prevented dispute was refunded before it could become a chargeback.
+    // Inquiries and chargebacks share their status words.
     private static string GetStatus(JsonElement dispute) => (dispute.Text("type"), dispute.Text("status")) switch
     {
-        (_, "lost" or "accepted" or "prevented") => "lost",
-        ("inquiry", "won") or (_, "charge_refunded") => "closed",
+        (_, "lost" or "accepted") => "lost",
+        ("inquiry", "won") or (_, "charge_refunded" or "prevented") => "closed",
         (_, "won") => "won",
         ("inquiry", _) => "inquiry",
         _ => "open",

@@ -195,7 +195,7 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
     {
         await UpdateAsync(order);
         var found = await Eventually.ReadAsync(
-            () => Admin.GetAsync("fraud", $"/v1/decisions?order={Uri.EscapeDataString(Number)}"),
+            () => Admin.GetAsync("fraud", $"/v1/decisions?search={Uri.EscapeDataString(Number)}"),
             all => all.AsArray().Count(one => one!["caseId"] is not null) == payments);
         return $"{found[0]!["caseId"]}";
     }
