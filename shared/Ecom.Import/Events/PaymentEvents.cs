@@ -46,9 +46,8 @@ internal sealed class PaymentEvents(EventJson json, People people)
 
         if (row.Flag("disputed") == true)
         {
-            // Models must not see the dispute before the shop learned of it.
-            // Stripe does not date its outcome, which must be newer than a delayed report of its start.
-            var hasJustEnded = !json.Backfill && row["disputeStatus"] is "won" or "lost" or "warning_closed";
+            // Models must not see the dispute before the shop learned of it. Stripe does not date its outcome.
+            var hasJustEnded = !json.Backfill && row["disputeStatus"] is "won" or "lost";
             var time = rows.Time("disputeTime", errors) ?? (hasJustEnded ? table.Table.ModifiedAt : at);
             events.Add(("Payment Disputed", PaymentJson.Dispute(json, rows, time, actor)));
         }

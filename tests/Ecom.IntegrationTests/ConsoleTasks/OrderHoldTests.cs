@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Services;
+using Ecom.Cli.Verify;
 using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Connectors;
 using Ecom.Storage.Customers;
@@ -44,6 +45,14 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         await Admin.PostAsync(
             "fraud", "/v1/lists", new { name, entity = "email", action = "Review", description = "Watched buyers" });
         await Admin.PostAsync("fraud", $"/v1/lists/{name}/entries", new { value, reason = "Watched" });
+
+        // Entries take effect a moment later, and in order.
+        var email = $"probe{_id}@shop.example";
+        await Admin.PostAsync("fraud", $"/v1/lists/{name}/entries", new { value = email, reason = "Watched" });
+        await Eventually.ReadAsync(
+            () => Admin.PostAsync(
+                "fraud", "/v1/assess", new { paymentId = Guid.NewGuid(), email, amount = 100, currency = "GBP" }),
+            response => $"{response}".Contains(name, StringComparison.Ordinal));
     }
 
     public async Task DisposeAsync()
@@ -161,8 +170,59 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         await Admin.PostAsync("fraud", "/v1/labels", new { paymentId, fraud = false });
         await WaitForAsync("released");
 
-        await Admin.PostAsync("ingestion", $"/v1/customers/{_id}/erase");
+        await shop.WithKey("admin").PostAsync("ingestion", $"/v1/customers/{_id}/erase");
         Assert.Null(await ReadHoldAsync());
+    }
+
+    [Fact]
+    public async Task An_order_and_its_charge_are_one_payment_that_an_early_fraud_warning_holds()
+    {
+        await ConnectAsync(isShopify: false);
+        await using var mock = new StripeMock();
+        var stripe = await TestConnector.CreateAsync(Ingestion, mock);
+        var now = new DateTimeOffset(_placedAt).ToUnixTimeSeconds();
+        await stripe.SendAsync("charge.succeeded", Charge(_id).With("created", now));
+        await UpdateAsync(CreateOrder().With("billing", null).With("transaction_id", $"ch_{_id}"));
+
+        await stripe.SendAsync("radar.early_fraud_warning.created", FraudWarning(_id).With("created", now));
+
+        await WaitForAsync("held");
+        var payment = Assert.Single(await FindPaymentsAsync(Number));
+        Assert.Equal(("Allow", "on-hold held"), ($"{payment!["decision"]}", ShopState));
+    }
+
+    [Theory]
+    [InlineData(true, 5)]
+    [InlineData(false, 11)]
+    public async Task The_default_rules_hold_an_order_after_a_run_of_gift_cards_or_declines(bool isShopify, int earlier)
+    {
+        await ConnectAsync(isShopify);
+        for (var i = earlier; i >= 0; i--)
+        {
+            var order = CreateOrder(i);
+            if (isShopify)
+            {
+                order["line_items"]![0]!.With("gift_card", true).With("price", 450);
+                order.With("subtotal_price", 450).With("total_price", 450).With("browser_ip", "81.2.69.142")
+                    .With("email", $"cards+{i}@gmail.com");
+            }
+            else
+            {
+                order["billing"]!["email"] = $"tester{i}@shop.example";
+                order.With("status", i > 0 ? "failed" : "processing").With("customer_ip_address", "89.160.20.112");
+            }
+
+            await UpdateAsync(order);
+            await Eventually.ReadAsync(
+                () => FindPaymentsAsync($"{order["name"] ?? order["number"]}"), all => all.Count > 0);
+        }
+
+        await WaitForAsync("held");
+        var verification = new Verification(shop.Instance, TimeProvider.System)
+        {
+            RecheckTimeout = TimeSpan.FromMinutes(2),
+        };
+        Assert.Empty((await verification.RunAsync(sample: null, _ => { }, default)).Differences);
     }
 
     private static IResult Throttle(HttpContext http)
@@ -179,9 +239,16 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         await _connector.WaitAsync();
     }
 
-    private JsonNode CreateOrder() => IsShopify
-        ? ShopifyOrder(_id).With("created_at", _placedAt).With("updated_at", _placedAt)
-        : WooOrder(_id).With("date_created_gmt", $"{_placedAt:s}").With("date_modified_gmt", $"{_placedAt:s}");
+    private JsonNode CreateOrder(int minutesAgo = 0)
+    {
+        var (id, at) = (_id + minutesAgo, _placedAt.AddMinutes(-minutesAgo));
+        return IsShopify
+            ? ShopifyOrder(id).With("created_at", at).With("updated_at", at)
+            : WooOrder(id).With("date_created_gmt", $"{at:s}").With("date_modified_gmt", $"{at:s}");
+    }
+
+    private async Task<JsonArray> FindPaymentsAsync(string order) =>
+        (await Admin.GetAsync("fraud", $"/v1/decisions?search={Uri.EscapeDataString(order)}")).AsArray();
 
     private async Task UpdateAsync(JsonNode order)
     {
@@ -195,8 +262,7 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
     {
         await UpdateAsync(order);
         var found = await Eventually.ReadAsync(
-            () => Admin.GetAsync("fraud", $"/v1/decisions?search={Uri.EscapeDataString(Number)}"),
-            all => all.AsArray().Count(one => one!["caseId"] is not null) == payments);
+            () => FindPaymentsAsync(Number), all => all.Count(one => one!["caseId"] is not null) == payments);
         return $"{found[0]!["caseId"]}";
     }
 
@@ -204,7 +270,8 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         Admin.PostAsync("fraud", $"/v1/cases/{caseId}/close", new { outcome });
 
     private async Task<JsonNode?> ReadHoldAsync() =>
-        (await Admin.GetAsync("ingestion", $"/v1/order-holds?connectorId={_connector.Id}")).AsArray().SingleOrDefault();
+        (await Admin.GetAsync("ingestion", $"/v1/order-holds?orderId={Uri.EscapeDataString(Number)}"))
+            .AsArray().SingleOrDefault();
 
     private async Task<JsonNode> WaitForAsync(string state) =>
         (await Eventually.ReadAsync(ReadHoldAsync, hold => (string?)hold?["state"] == state))!;
