@@ -54,12 +54,16 @@ internal sealed record PaymentMatch
     // A system reports each attempt under one id, so its second id is a second attempt.
     private bool CanBe(PaymentAttempted report) => (Succeeded is null || Succeeded != !report.Succeeded)
         && (!Reporters.Contains(report.ReportedBy ?? Checkout)
-            || (report.ReportedBy is null && report.OtherIds?.Contains(PaymentId) == true));
+            || (report.ReportedBy is null && report.OtherIds?.Contains(PaymentId) == true)
+            || (report is { ReportedBy: "shop", Succeeded: true } && report.OrderId == OrderId && SharesId(report)));
 
     private bool Fits(PaymentAttempted report)
     {
         var isSameOrder = Compare(OrderId?.TrimStart('#'), report.OrderId?.TrimStart('#'));
-        var isSameCard = Compare(CardHash, report.CardHash);
+
+        // A shop has its own fingerprints, so a different one does not prove a different card.
+        var hasShopsCard = report.ReportedBy == "shop" || Reporters is ["shop", ..];
+        var isSameCard = hasShopsCard && CardHash != report.CardHash ? null : Compare(CardHash, report.CardHash);
         var isSameBuyer = isSameCard ?? Compare(EmailHash, report.EmailHash) ?? false;
         return (Amount, Currency) == (report.Amount.Amount, report.Amount.Currency) && isSameCard != false
             && (isSameOrder ?? isSameBuyer)

@@ -146,6 +146,23 @@ public sealed partial class VerdictTests
         Assert.Equal("highest", $"{read["texts"]!["provider_risk"]}");
     }
 
+    [Theory]
+    [InlineData("pse")]
+    [InlineData("spe")]
+    [InlineData("esp")]
+    public async Task A_shops_own_fingerprint_and_its_export_add_no_payment(string by)
+    {
+        var order = Report('s') with { CardHash = $"digits{_id}" };
+        var exported = Report('s', 2) with { OtherIds = [order.PaymentId] };
+
+        foreach (var who in by)
+        {
+            await DecideAsync(who switch { 's' => order, 'e' => exported, _ => Report(who) });
+        }
+
+        Assert.Equal(1, await shop.QueryAsync($"select count(*) from decisions where order_id = '{_id}'"));
+    }
+
     private Task<Decision> DecideAsync(PaymentAttempted report) =>
         Get<FraudEngine>().DecideAsync(report, Arrival.Bus, default);
 
