@@ -14,7 +14,8 @@ public sealed record VendorGuide(string Title, string Summary, string? UrlExampl
             [
                 "In Shopify, open Settings > Apps > Develop apps, and create an app in the Dev Dashboard.",
                 "Give it the scopes read_orders, read_all_orders, read_customers, read_products, read_inventory, "
-                    + "read_locations and read_shopify_payments_disputes. Release the app, and install it in your store.",
+                    + "read_locations and read_shopify_payments_disputes. Release the app, and install it in your "
+                    + "store.",
                 "Copy the client ID and secret from the app's settings. If you have an older app with an access "
                     + "token, enter the token as the secret and leave the client ID empty.",
             ],

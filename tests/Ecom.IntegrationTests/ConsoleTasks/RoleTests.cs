@@ -26,6 +26,7 @@ public sealed partial class RoleTests(DemoShop shop)
             "fraud marketer ops support"),
         (".* /v1/(history|.*/artefact)", ""),
         ("ingestion (GET /v1/connectors|POST /v1/connectors/)", "ops"),
+        ("ingestion GET /v1/order-holds", "fraud ops"),
         ("ingestion .* /v1/privacy", "ops"),
         ("ingestion GET /v1/data-health", "ops"),
         ("ingestion .* /v1/lookups", "fraud"),

@@ -48,6 +48,7 @@ public sealed record FraudCase(
         LinkedBy == "shop" ? "Surge of similar payments"
         : RingCustomers is { } size && Payments > 1 ? $"Ring of {size} customers"
         : LinkedBy is not null ? $"Same {NameIdentifier(LinkedBy)}"
+        : CustomerId?.Split('-') is ["email" or "phone", { Length: 32 }] ? "Guest checkout"
         : CustomerId is not null ? $"Customer {CustomerId}"
         : DeviceId is not null ? $"Device {DeviceId}"
         : "Guest checkout";

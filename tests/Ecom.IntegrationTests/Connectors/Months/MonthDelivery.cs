@@ -97,7 +97,11 @@ internal sealed class MonthDelivery(TestShop shop, VendorFormat format, string w
     {
         foreach (var buyer in buyers)
         {
-            await WaitForAsync(buyer, format.GetTotals(buyer), () => ReadTotalsAsync(buyer));
+            // Each order has one payment, but the shops' exports here do not list it.
+            var payments = way == "export" && format is not StripeFormat ? 0
+                : format.Month.GetSales(format.Month.End).Count(sale => sale.Buyer == buyer);
+            var expected = format.GetTotals(buyer) with { Payments = payments };
+            await WaitForAsync(buyer, expected, () => ReadTotalsAsync(buyer));
         }
 
         foreach (var variant in variants.Where(variant => format.GetProductId(variant) is not null))
@@ -116,7 +120,7 @@ internal sealed class MonthDelivery(TestShop shop, VendorFormat format, string w
     private async Task<BuyerTotals?> ReadTotalsAsync(Buyer buyer)
     {
         const string Sql = """
-            select coalesce(sum(base_amount), 0),
+            select coalesce(sum(base_amount) filter (where 'provider' = any(reporters)), 0), count(*)::int,
                 count(*) filter (where payment_id in (select payment_id from fraud.labels where fraud))::int
             from fraud.decisions where customer_id = @id
             """;
@@ -130,8 +134,9 @@ internal sealed class MonthDelivery(TestShop shop, VendorFormat format, string w
         using var response = await _api.SendAsync(HttpMethod.Get, "profiling", $"/v1/customers/{id}/profile");
         var profile = JsonNode.Parse(await response.Content.ReadAsStringAsync())!;
         await using var connection = await shop.ConsoleDatabase.OpenConnectionAsync();
-        var (charged, frauds) = await connection.QuerySingleAsync<(decimal, int)>(Sql, new { id });
-        return new BuyerTotals((int)Get("orders"), Get("spent") / 100, Get("refunded") / 100, charged / 100, frauds);
+        var (charged, payments, frauds) = await connection.QuerySingleAsync<(decimal, int, int)>(Sql, new { id });
+        return new BuyerTotals(
+            (int)Get("orders"), Get("spent") / 100, Get("refunded") / 100, charged / 100, frauds, payments);
 
         decimal Get(string field) => (decimal?)profile[field] ?? 0;
     }

@@ -10,7 +10,8 @@ internal sealed record Change(string Topic, string List, object Item, Buyer? Buy
 }
 
 /// <summary>What the services know about a buyer. Amounts are in major units.</summary>
-internal sealed record BuyerTotals(int Orders, decimal Spent, decimal Refunded, decimal Charged = 0, int Frauds = 0);
+internal sealed record BuyerTotals(
+    int Orders, decimal Spent, decimal Refunded, decimal Charged = 0, int Frauds = 0, int Payments = 0);
 
 /// <summary>Writes a month as one vendor would.</summary>
 internal abstract class VendorFormat(ShopMonth month)
