@@ -76,7 +76,7 @@ internal sealed class FeatureCheck(SystemClient client, ShopTruth truth, Compari
         {
             const string Feature = "product_units_30d";
             var since = Counter.Start(30, inMonths: false, clock.GetUtcNow());
-            var units = truth.Products[id].Sales.Where(sale => sale.AtMs >= since).Sum(sale => sale.Units);
+            var units = truth.Products[id].Sales.Where(sale => sale.AtMs >= since).Sum(sale => sale.Bought);
             comparison.AddSales(FeatureStore, id, Feature, units, values.GetValueOrDefault(Feature));
         }
     }

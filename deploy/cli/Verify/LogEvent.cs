@@ -27,6 +27,9 @@ internal readonly record struct LogEvent(LogEventKind Kind, long AtMs, long Amou
 /// <param name="Order">The id of the order.</param>
 internal readonly record struct Sale(long AtMs, int Units, long Revenue, string Order)
 {
+    /// <summary>The units including gift cards, which are no sales but make a product popular.</summary>
+    public int Bought { get; init; }
+
     /// <summary>The net sales, or null if an earlier release published no ledger.</summary>
     public long? Net { get; init; }
 }

@@ -98,6 +98,7 @@ internal sealed class ShopTruth
             var units = line.GiftCard ? 0 : line.Quantity;
             Get(_products, line.ProductId).Sales.Add(new(at, units, line.UnitPrice.BaseAmount * units, order.OrderId)
             {
+                Bought = line.Quantity,
                 Net = order.Ledger is null ? null : entries.SumNetSales(),
             });
         }
