@@ -181,8 +181,17 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         await using var mock = new StripeMock();
         var stripe = await TestConnector.CreateAsync(Ingestion, mock);
         var now = new DateTimeOffset(_placedAt).ToUnixTimeSeconds();
-        await stripe.SendAsync("charge.succeeded", Charge(_id).With("created", now));
-        await UpdateAsync(CreateOrder().With("billing", null).With("transaction_id", $"ch_{_id}"));
+
+        // A small amount could be held as part of another test's card testing.
+        await stripe.SendAsync("charge.succeeded", Charge(_id).With("created", now).With("amount", 8_000));
+        await UpdateAsync(CreateOrder().With("billing", null).With("transaction_id", $"ch_{_id}")
+            .With("total", 80).With("shipping_total", 70));
+        var joined = await Eventually.ReadAsync(
+            async () => await FindPaymentsAsync(Number) is [{ } one]
+                ? await Admin.GetAsync("fraud", $"/v1/decisions/{one["paymentId"]}")
+                : null,
+            decision => decision?["reportedBy"]?.AsArray().Count == 2);
+        Assert.True($"{joined!["decision"]}" == "Allow", $"{joined["reasons"]}");
 
         await stripe.SendAsync("radar.early_fraud_warning.created", FraudWarning(_id).With("created", now));
 
