@@ -1,4 +1,3 @@
-using Ecom.Contracts.Payments;
 using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Contracts.Payments;
 using Ecom.Ingestion.RawLog;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Postgres;
