@@ -91,6 +91,8 @@ internal static class ScreeningEndpoints
         var isRetry = decision is { Arrival: Arrival.Request, Revisions: [var first, ..] } && first.Result == result;
         return TypedResults.Ok(CheckoutResponse.From(isRetry ? decision.GetFirst() : decision, canStepUp) with
         {
+            PaymentId = payment.PaymentId,
+            OtherIds = [.. decision.OtherIds.Prepend(decision.PaymentId).Where(id => id != payment.PaymentId)],
             Ignored =
             [
                 .. ignored.Select(field => field.Path).Union(

@@ -34,6 +34,30 @@ public sealed class FraudVerdictTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task A_warning_for_the_charge_opens_a_case_that_is_genuine_only_with_an_override()
+    {
+        var (id, admin) = ($"warn-{Guid.NewGuid():N}"[..13], shop.As(Roles.Admin));
+        var payment = new { paymentId = id, otherIds = new[] { $"ch-{id}" }, amount = 900, currency = "GBP" };
+        await admin.PostAsync("fraud", "/v1/assess", payment);
+        var properties = new { payment_id = $"ch-{id}", status = "warning" };
+        await admin.PostAsync("ingestion", "/v1/track", new { @event = "Payment Disputed", properties });
+        await Eventually.ReadAsync(
+            () => admin.GetAsync("fraud", $"/v1/alerts?payment={id}&reason=fraud_warning"),
+            alerts => alerts["items"]!.AsArray().Count == 1);
+
+        await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/payments/ch-{id}");
+        await tab.SeeAsync("This is a claim of fraud.");
+        await tab.Page.GetByText("View case").ClickAsync();
+        await Expect(tab.Button("Genuine")).ToBeVisibleAsync();
+        await tab.CheckLayoutAsync("fraud-dispute");
+        await tab.Button("Genuine").ClickAsync();
+        await tab.Dialog.GetByLabel("Override the dispute").CheckAsync();
+        await tab.SubmitAsync();
+
+        await tab.SeeAsync("The case is closed.");
+    }
+
+    [Fact]
     public async Task A_case_is_found_by_its_card_cleared_and_then_confirmed_and_blocked()
     {
         var ring = await PlantedRing.CreateAsync(shop);

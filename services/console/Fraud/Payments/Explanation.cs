@@ -18,7 +18,8 @@ public sealed record StoredDecision(
     string? DegradedBecause = null,
     Risk? Risk = null,
     bool StepUp = false,
-    Revision[]? Revisions = null);
+    Revision[]? Revisions = null,
+    string[]? OtherIds = null);
 
 /// <summary>A decision as it stood at first, or after a result from the bank.</summary>
 public sealed record Revision(
@@ -28,10 +29,17 @@ public sealed record Revision(
     string Decision,
     bool StepUp,
     Risk? Risk,
-    Reason[] Reasons);
+    Reason[] Reasons,
+    string[]? AddedFields = null);
 
 public sealed record BankResult(
-    string? ThreeDsResult, string? CvcResult, string? AvsResult, bool? Succeeded, string? OrderId);
+    string? ThreeDsResult,
+    string? CvcResult,
+    string? AvsResult,
+    bool? Succeeded,
+    string? OrderId,
+    string? ProviderRisk = null,
+    string? DeclineCode = null);
 
 public sealed record Risk(string? Level, long ExpectedLoss, double? Threshold, string Source, bool LiabilityShift);
 
