@@ -16,6 +16,7 @@ alter table labels
     add column alert_due boolean not null default false;
 
 -- Earlier releases took these reasons for fraud. A later label takes that back in the online state too.
+-- Compatible: it changes only new columns, and adds labels that the previous release can read.
 with wrong as (
     update labels l set superseded = true, category = 'other'
     where source = 'dispute' and fraud
