@@ -49,6 +49,9 @@ internal sealed record Dispute
         KnownAt = message.DisputedAt,
     };
 
+    public string DescribeObjection() => $"The payment {PaymentId} was reported as fraud (status: {Status}). To call "
+        + "it genuine anyway, override the dispute (overrideDispute).";
+
     /// <summary>Returns whether two reports of a payment are states of the same matter.</summary>
     public bool IsSameAs(Dispute other) => (Status, other.Status) switch
     {

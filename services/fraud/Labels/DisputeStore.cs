@@ -16,15 +16,18 @@ internal sealed class DisputeStore(NpgsqlDataSource database, LabelStore labels,
             where alert_id = @alertOrCase or case_id = @alertOrCase))
         """;
 
+    // Whether the team has confirmed a fraud, whether the payment counts as one, and the time of its newest label.
+    private const string Known = $"""
+        select (array_agg(fraud order by {LabelStore.Newest}) filter (where source = 'analyst'))[1] is true,
+            (array_agg(fraud order by {LabelStore.Newest}))[1] is true,
+            max(known_at) filter (where source = 'dispute' or (source = 'analyst' and not @Backfill))
+        from labels where payment_id = @paymentId
+        """;
+
     /// <summary>Records a dispute, unless a later state of it is known. Its payment may arrive later.</summary>
     public async Task RecordAsync(PaymentDisputed message, CancellationToken cancellation)
     {
         const string Lock = "select pg_advisory_xact_lock(hashtext('fraud disputes'))";
-        const string Known = $"""
-            select (array_agg(fraud order by {LabelStore.Newest}) filter (where source = 'analyst'))[1] is true,
-                max(known_at) filter (where source = 'dispute' or (source = 'analyst' and not @Backfill))
-            from labels where payment_id = @paymentId
-            """;
         const string Supersede = "update labels set superseded = true where position = any(@positions)";
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -46,12 +49,19 @@ internal sealed class DisputeStore(NpgsqlDataSource database, LabelStore labels,
             return;
         }
 
+        // An update need not repeat what the dispute is about.
+        if (message is { Category: null, Reason: null } && earlier is [var same, ..])
+        {
+            dispute = dispute with { Category = same.Category, Reason = same.Reason };
+        }
+
         // The newest label decides, so a chargeback that is reported late must not hide behind a verdict.
-        var (isConfirmed, newestAt) = await connection.QuerySingleAsync<(bool, DateTime?)>(
+        var (isConfirmed, wasFraud, newestAt) = await connection.QuerySingleAsync<(bool, bool, DateTime?)>(
             Known, new { paymentId, message.Backfill }, cancellation);
         var knownAt = newestAt > dispute.KnownAt ? newestAt.Value : dispute.KnownAt;
         var isFraud = isConfirmed || all.Except(earlier).Append(dispute).Any(one => one.ClaimsFraud);
-        var isNews = !earlier.Exists(one => one.ClaimsFraud && (one.Status is "open" || one.Status == dispute.Status));
+        var isNews = !wasFraud
+            || !earlier.Exists(one => one.ClaimsFraud && (one.Status is "open" || one.Status == dispute.Status));
         var label = new NewLabel(message.EventId, paymentId, isFraud, "dispute", dispute.Reason, knownAt)
         {
             Backfill = message.Backfill,
@@ -81,8 +91,5 @@ internal sealed class DisputeStore(NpgsqlDataSource database, LabelStore labels,
     public static async Task<string?> FindObjectionAsync(
         NpgsqlConnection connection, Guid alertOrCase, CancellationToken cancellation) =>
         (await connection.QueryAsync<Dispute>($"{Current} and {OfAlerts}", new { alertOrCase }, cancellation))
-            .Find(one => one.ClaimsFraud) is { } dispute
-            ? $"The payment {dispute.PaymentId} was reported as fraud (status: {dispute.Status}). To call it genuine "
-                + "anyway, override the dispute (overrideDispute)."
-            : null;
+            .Find(one => one.ClaimsFraud)?.DescribeObjection();
 }

@@ -21,6 +21,7 @@ internal static class LabelEndpoints
             .WithDescription(
                 "The label may arrive before the payment. A label with the same id is recorded only once.")
             .WithBodyLimit(MaxBodyBytes)
+            .ProducesErrors(409)
             .RequireScope(Scopes.Fraud);
         app.MapGet("/v1/labels", GetLabels)
             .WithName(nameof(GetLabels))
@@ -34,8 +35,12 @@ internal static class LabelEndpoints
             .RequireScope(Scopes.Fraud);
     }
 
-    private static async Task<Results<Accepted<AcceptedLabel>, ValidationProblem>> PostLabel(
-        LabelRequest request, LabelStore labels, TimeProvider clock, CancellationToken cancellation)
+    private static async Task<Results<Accepted<AcceptedLabel>, ValidationProblem, ProblemHttpResult>> PostLabel(
+        LabelRequest request,
+        LabelStore labels,
+        DisputeStore disputes,
+        TimeProvider clock,
+        CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();
         var problems = request.Validate(now);
@@ -49,9 +54,18 @@ internal static class LabelEndpoints
             return ApiErrors.Field("knownAt", "Nothing is known of a payment before it was attempted.");
         }
 
+        // Programs for earlier releases send no dispute id, and have only this route to report a won dispute.
+        var claim = (request.Fraud == true ? [] : await disputes.ListAsync(request.PaymentId!, cancellation))
+            .Where(one => one.ClaimsFraud).MaxBy(one => one.DisputeId is not null);
+        if (claim is { DisputeId: not null } && !request.OverrideDispute)
+        {
+            return TypedResults.Problem(
+                claim.DescribeObjection(), statusCode: StatusCodes.Status409Conflict, title: "The payment is disputed");
+        }
+
         var label = request.ToLabel(now);
         await labels.RecordAsync(label, cancellation);
-        return TypedResults.Accepted((string?)null, new AcceptedLabel { LabelId = label.LabelId });
+        return TypedResults.Accepted((string?)null, new AcceptedLabel { LabelId = label.LabelId, Contradicts = claim });
     }
 
     private static async Task<Results<Ok<DisputeList>, ValidationProblem>> GetDisputes(
@@ -80,6 +94,9 @@ internal static class LabelEndpoints
 internal sealed record AcceptedLabel
 {
     public required Guid LabelId { get; init; }
+
+    /// <summary>The dispute for fraud that the label contradicts, or null if there is none.</summary>
+    public Dispute? Contradicts { get; init; }
 }
 
 /// <summary>The disputes of a payment or a case.</summary>

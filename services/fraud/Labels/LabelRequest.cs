@@ -20,6 +20,9 @@ internal sealed record LabelRequest
     [Required]
     public bool? Fraud { get; init; }
 
+    /// <summary>Set it to true to call the payment genuine although a dispute says that it is fraud.</summary>
+    public bool OverrideDispute { get; init; }
+
     /// <summary>The reason for the label, at most 500 characters.</summary>
     public string? Reason { get; init; }
 

@@ -12,6 +12,7 @@ internal sealed record PaymentMatch
     public static readonly TimeSpan BuyerWindow = TimeSpan.FromMinutes(15);
 
     private static readonly TimeSpan _orderWindow = TimeSpan.FromDays(1);
+    private static readonly TimeSpan _clockTolerance = TimeSpan.FromSeconds(2);
 
     public required string PaymentId { get; init; }
 
@@ -65,8 +66,12 @@ internal sealed record PaymentMatch
         var hasShopsCard = report.ReportedBy == "shop" || Reporters is ["shop", ..];
         var isSameCard = hasShopsCard && CardHash != report.CardHash ? null : Compare(CardHash, report.CardHash);
         var isSameBuyer = isSameCard ?? Compare(EmailHash, report.EmailHash) ?? false;
+
+        // A checkout asks before it charges, so it cannot mean an attempt that is over. But an order is paid only once.
+        var isLaterAttempt = report is { ReportedBy: null, Succeeded: null } && Succeeded is { } isPaid
+            && report.AttemptedAt > AttemptedAt + _clockTolerance && !(isPaid && isSameOrder == true);
         return (Amount, Currency) == (report.Amount.Amount, report.Amount.Currency) && isSameCard != false
-            && (isSameOrder ?? isSameBuyer)
+            && (isSameOrder ?? isSameBuyer) && !isLaterAttempt
             && GetDistance(report) <= (isSameOrder is null ? BuyerWindow : _orderWindow);
 
         static bool? Compare(string? one, string? other) => one is null || other is null ? null : one == other;

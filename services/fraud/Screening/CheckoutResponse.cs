@@ -36,4 +36,8 @@ internal sealed record CheckoutResponse : DecisionDetails
     {
         Decision = decision.StepUp && canStepUp ? CheckoutDecision.StepUp : (CheckoutDecision)decision.Action,
     };
+
+    /// <summary>Names the payment by the caller's id.</summary>
+    public CheckoutResponse Under(string id) =>
+        this with { PaymentId = id, OtherIds = [.. OtherIds.Prepend(PaymentId).Where(other => other != id)] };
 }

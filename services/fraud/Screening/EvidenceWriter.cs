@@ -33,6 +33,12 @@ internal sealed class EvidenceWriter(
     private static readonly FeatureSet _replaceable =
         new(FraudFeatures.Set.Definitions.Where(one => one.Aggregation != Aggregation.Mean));
 
+    private static readonly EventField[] _members =
+    [
+        .. FraudFeatures.Set.Definitions.Where(one => one.Aggregation == Aggregation.Distinct)
+            .Select(one => one.Of!.Value).Distinct(),
+    ];
+
     /// <returns>The decision with the new evidence but not yet evaluated, and the names of the new fields.</returns>
     public async Task<(Decision Decision, string[] Added)> AddAsync(
         NpgsqlConnection connection, PendingPayment pending, CancellationToken cancellation)
@@ -90,9 +96,9 @@ internal sealed class EvidenceWriter(
     {
         var after = PaymentVector.ToEvent(merged);
         var (oldKeys, newKeys) = (PaymentVector.GetEntities(before), PaymentVector.GetEntities(after));
-        foreach (var field in new[] { EventField.Buyer, EventField.Address })
+        foreach (var field in _members)
         {
-            // One buyer or address must not count as two because a better report has renamed it.
+            // One buyer, cardholder or address must not count as two because a better report has renamed it.
             if (before.Text(field) is { } former && former != after.Text(field))
             {
                 await online.RemoveMemberAsync(oldKeys, former, cancellation);

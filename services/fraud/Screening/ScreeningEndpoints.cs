@@ -89,10 +89,9 @@ internal static class ScreeningEndpoints
         var (canStepUp, result) = (request.CanStepUp == true, BankResult.From(payment));
         var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation, canStepUp);
         var isRetry = decision is { Arrival: Arrival.Request, Revisions: [var first, ..] } && first.Result == result;
-        return TypedResults.Ok(CheckoutResponse.From(isRetry ? decision.GetFirst() : decision, canStepUp) with
+        var shown = isRetry ? decision.GetFirst() : decision;
+        return TypedResults.Ok(CheckoutResponse.From(shown, canStepUp).Under(payment.PaymentId) with
         {
-            PaymentId = payment.PaymentId,
-            OtherIds = [.. decision.OtherIds.Prepend(decision.PaymentId).Where(id => id != payment.PaymentId)],
             Ignored =
             [
                 .. ignored.Select(field => field.Path).Union(
@@ -140,7 +139,7 @@ internal static class ScreeningEndpoints
                 detail: $"A different {string.Join(" and ", conflicts)} was reported before, so this result was not "
                     + "applied. Assess each attempt to pay under its own paymentId.",
                 statusCode: StatusCodes.Status409Conflict)
-            : TypedResults.Ok(CheckoutResponse.From(decision, canStepUp: true));
+            : TypedResults.Ok(CheckoutResponse.From(decision, canStepUp: true).Under(id));
     }
 
     // A repeated payment id keeps its first amount, customer and card.

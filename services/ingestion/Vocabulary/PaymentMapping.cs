@@ -179,7 +179,7 @@ internal sealed class PaymentMapping(
             Reason = reason,
             OrderId = orderId,
             DisputeId = disputeId,
-            Category = category ?? DisputeTerms.InferCategory(reason, status),
+            Category = category ?? (reason is null ? null : DisputeTerms.InferCategory(reason, status)),
             Status = status ?? "open",
             DisputedAt = envelope.OccurredAt,
             ReceivedAt = envelope.Receipt.ReceivedAt,

@@ -18,7 +18,7 @@ public sealed record PaymentDisputed
     /// <summary>The sender's id of the dispute. Its newest report wins. Null if not provided.</summary>
     public string? DisputeId { get; init; }
 
-    /// <summary>"fraud" or "other"; null in messages from earlier versions.</summary>
+    /// <summary>"fraud" or "other"; null without a reason, and in messages from earlier versions.</summary>
     public string? Category { get; init; }
 
     /// <summary>

@@ -69,9 +69,23 @@ public sealed partial class VerdictTests
         Assert.Equal("open High", $"{alert["state"]} {alert["severity"]}");
         Assert.Equal(["open"], Read((await shop.GetAsync($"disputes?caseId={alert["caseId"]}"))["items"]!, "status"));
         await shop.PostAsync($"alerts/{held["alertId"]}/close", new { fraud = false }, 409);
+        await shop.PostAsync("labels", new { paymentId = $"{held["paymentId"]}", fraud = false }, 409);
         await shop.PostAsync($"cases/{alert["caseId"]}/close", new { outcome = Genuine }, 409);
         await shop.PostAsync($"cases/{alert["caseId"]}/close", new { outcome = Genuine, overrideDispute = true });
         Assert.Equal("dismissed", $"{(await shop.GetAsync($"alerts/{held["alertId"]}"))["state"]}");
+        await DisputeAsync($"{held["paymentId"]}", "lost", "fraudulent");
+        Assert.Equal("open", $"{(await shop.GetAsync($"alerts/{held["alertId"]}"))["state"]}");
+    }
+
+    [Fact]
+    public async Task An_update_without_a_reason_keeps_the_category()
+    {
+        await DisputeAsync(_id, "open", "duplicate");
+
+        await Get<DisputeStore>().RecordAsync(Dispute(_id, "") with { Reason = null, Status = "lost" }, default);
+
+        var disputes = await shop.GetAsync($"disputes?paymentId={_id}");
+        Assert.Equal(["other lost"], Read(disputes["items"]!, "category", "status"));
     }
 
     [Fact]

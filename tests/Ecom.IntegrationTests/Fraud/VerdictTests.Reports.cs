@@ -1,6 +1,7 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
+using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
@@ -100,6 +101,31 @@ public sealed partial class VerdictTests
         });
 
         Assert.Equal(expected, await shop.QueryAsync($"select count(*) from decisions where customer_id = '{_id}'"));
+    }
+
+    [Theory]
+    [InlineData(false, true, 2, 2)]
+    [InlineData(true, false, 2, 2)]
+    [InlineData(true, true, 2, 1)]
+    [InlineData(false, true, 1, 1)]
+    public async Task An_assessment_after_a_finished_attempt_is_a_new_one(bool paid, bool order, int at, int expected)
+    {
+        await DecideAsync(Report('s') with { Succeeded = paid });
+
+        await DecideAsync(Report('c', at) with { Succeeded = null, OrderId = order ? _id : null });
+
+        Assert.Equal(expected, await shop.QueryAsync($"select count(*) from decisions where customer_id = '{_id}'"));
+    }
+
+    [Fact]
+    public async Task A_cardholder_whose_card_is_reported_later_counts_once()
+    {
+        await DecideAsync(Report('s') with { BillingAddressHash = $"home{_id}" });
+        await DecideAsync(Report('p'));
+
+        var state = await Get<OnlineFeatures>().Active.ReadStoredAsync(new(EntityKind.Customer, _id), default);
+
+        Assert.DoesNotContain($"customer_cardholders:m:home{_id}", state.Fields().Keys);
     }
 
     [Theory]

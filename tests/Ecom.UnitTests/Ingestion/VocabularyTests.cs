@@ -251,7 +251,7 @@ public sealed class VocabularyTests
     }
 
     [Theory]
-    [InlineData(null, null, "fraud open")]
+    [InlineData(null, null, " open")]
     [InlineData("unrecognized", "needs_response", "fraud open")]
     [InlineData("10.4 Other Fraud", "warning_closed", "fraud closed")]
     [InlineData("4837", "ACCEPTED", "fraud lost")]
