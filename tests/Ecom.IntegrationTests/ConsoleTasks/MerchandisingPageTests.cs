@@ -97,7 +97,7 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.SeeAsync("A placement with this name exists already.");
         await tab.FillAsync("Name", Placement, tab.Dialog);
         await tab.FillAsync("Filter", "price > 9.99", tab.Dialog);
-        await tab.SeeAsync("column 9: Prices are whole numbers");
+        await tab.SeeAsync("column 9: Add your currency");
         await tab.FillAsync("Filter", "id in (\"p-0001\", \"p-0002\") or price > 999", tab.Dialog);
         await tab.SeeAsync("products on sale");
         await tab.FillAsync("Attributes to return", "colour,weight_g", tab.Dialog);
