@@ -29,8 +29,9 @@ internal static class LabelEndpoints
             .RequireScope(Scopes.Fraud);
         app.MapGet("/v1/disputes", GetDisputes)
             .WithName(nameof(GetDisputes))
-            .WithSummary("Returns the disputes and fraud warnings of a payment or a case, each in its newest state.")
+            .WithSummary("Returns the disputes and fraud warnings of a payment, alert or case in their newest state.")
             .WithParameter("paymentId", "Any id of the payment.")
+            .WithParameter("alertId", "The id of the alert.")
             .WithParameter("caseId", "The id of the case.")
             .RequireScope(Scopes.Fraud);
     }
@@ -69,10 +70,10 @@ internal static class LabelEndpoints
     }
 
     private static async Task<Results<Ok<DisputeList>, ValidationProblem>> GetDisputes(
-        DisputeStore disputes, string? paymentId, Guid? caseId, CancellationToken cancellation) =>
-        paymentId is null == caseId is null
-            ? ApiErrors.Field("paymentId", "Required: either paymentId or caseId.")
-            : TypedResults.Ok(new DisputeList(caseId is { } id
+        DisputeStore disputes, string? paymentId, Guid? alertId, Guid? caseId, CancellationToken cancellation) =>
+        new object?[] { paymentId, alertId, caseId }.Count(one => one is not null) != 1
+            ? ApiErrors.Field("paymentId", "Required: one of paymentId, alertId and caseId.")
+            : TypedResults.Ok(new DisputeList((alertId ?? caseId) is { } id
                 ? await disputes.ListAsync(id, cancellation)
                 : await disputes.ListAsync(CleanText.ForLookup(paymentId!), cancellation)));
 
@@ -99,6 +100,6 @@ internal sealed record AcceptedLabel
     public Dispute? Contradicts { get; init; }
 }
 
-/// <summary>The disputes of a payment or a case.</summary>
+/// <summary>The disputes of a payment, alert or case.</summary>
 /// <param name="Items">The disputes, oldest first.</param>
 internal sealed record DisputeList(IReadOnlyList<Dispute> Items);

@@ -50,6 +50,10 @@ public sealed class FraudVerdictTests(DemoShop shop)
         await tab.Page.GetByText("View case").ClickAsync();
         await Expect(tab.Button("Genuine")).ToBeVisibleAsync();
         await tab.CheckLayoutAsync("fraud-dispute");
+        await tab.Button("Decide", tab.Card("Alerts")).Last.ClickAsync();
+        await tab.Dialog.GetByLabel("Override the dispute").CheckAsync();
+        await tab.SubmitAsync();
+        await tab.SeeAsync("The alert is closed.");
         await tab.Button("Genuine").ClickAsync();
         await tab.Dialog.GetByLabel("Override the dispute").CheckAsync();
         await tab.SubmitAsync();
