@@ -31,6 +31,7 @@ using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Redis;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation;
 
@@ -116,7 +117,9 @@ internal static class Composition
         builder.Services.AddSingleton<ImportedVisitorStore>();
         builder.Services.AddSingleton<RedisErasureStore>();
         builder.Services.AddSingleton<ReappearedIds>();
-        builder.Services.AddSingleton<ListBuilder>();
+        builder.Services.AddSingleton<ListBuilder>().AddSingleton<ProductSelector>();
+        builder.Services.AddSingleton(services =>
+            services.GetRequiredService<IOptions<RecommendationOptions>>().Value.ToListSettings());
         builder.Services.AddSingleton(new ListThrottle(Environment.ProcessorCount));
         builder.Services.AddSingleton<RecentlyShown>();
         builder.Services.AddSingleton<Recommendations>().AddSingleton<RequestValidator>().AddSingleton<Tastes>();
@@ -130,16 +133,16 @@ internal static class Composition
     // The start order matters: rules select their products from the catalogue by popularity.
     private static void AddPollingCaches(WebApplicationBuilder builder)
     {
-        builder.Services.AddHosted<Catalogue>();
+        builder.Services.AddSingleton<Catalogue>().AddHosted<CatalogueLoader>();
         builder.Services.AddHosted<Objections>();
         builder.Services.AddSingleton<TokenSecretStore>().AddHosted<CurrentTokenSecret>();
         builder.Services.AddHosted<CurrentModel>();
         builder.Services.AddHosted<CurrentRatings>();
-        builder.Services.AddHosted<PopularLists>();
+        builder.Services.AddSingleton<PopularLists>().AddHosted<PopularLoader>();
         builder.Services.AddHostedService<PopularProducts>();
-        builder.Services.AddHosted<ContentLists>();
-        builder.Services.AddHosted<RepurchaseIntervals>();
-        builder.Services.AddHosted<CoPurchaseLists>();
+        builder.Services.AddSingleton<ContentLists>().AddHosted<ContentUpdater>();
+        builder.Services.AddSingleton<RepurchaseIntervals>().AddHosted<RepurchaseLoader>();
+        builder.Services.AddSingleton<CoPurchaseLists>().AddHosted<CoPurchaseLoader>();
         builder.Services.AddHosted<CurrentSettings>();
     }
 

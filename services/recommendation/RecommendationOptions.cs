@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Hosting.Settings;
+using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Visitors;
 using Microsoft.Extensions.Options;
 
@@ -131,6 +132,19 @@ internal sealed class RecommendationOptions
     /// <summary>The number of days that placement metrics are retained. Default 400.</summary>
     [Range(8, 3_650)]
     public int MetricDays { get; init; } = 400;
+
+    public ListSettings ToListSettings() => new()
+    {
+        ListLength = ListLength,
+        SimilarLength = SimilarLength,
+        SessionLifetime = SessionLifetime,
+        PopularDays = PopularDays,
+        NewArrivalDays = NewArrivalDays,
+        TogetherDays = TogetherDays,
+        TogetherMinBaskets = TogetherMinBaskets,
+        ExcludeBought = ExcludeBought,
+        Weights = Array.ConvertAll(Enum.GetValues<Interest>(), Weights.GetWeight),
+    };
 }
 
 /// <summary>

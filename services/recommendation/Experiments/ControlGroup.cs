@@ -56,6 +56,3 @@ internal sealed class ControlGroup
         ExcludeSeen = false,
     }).ToPlacement(placement.Name, placement.Version);
 }
-
-/// <summary>A visitor's arm in an experiment.</summary>
-internal readonly record struct Exposure(int Experiment, long Unit, int Arm);

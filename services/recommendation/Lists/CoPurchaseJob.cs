@@ -12,15 +12,12 @@ internal sealed class CoPurchaseJob(
     BasketStore baskets,
     OrderStore orders,
     Catalogue catalogue,
+    CoPurchaseLists lists,
     IOptions<RecommendationOptions> options,
     Leases leases,
     ILogger<CoPurchaseJob> logger)
     : LeasedJob("bought-together", options.Value.TogetherInterval, leases, logger)
 {
-    // These limit the memory and time of a count. Wholesale baskets do not indicate which products belong together.
-    private const int MaxBaskets = 100_000;
-    private const int MaxBasketSize = 200;
-
     // The first run always counts, because the groups or the settings may have changed.
     private int _countedGrouping = -1;
 
@@ -41,36 +38,11 @@ internal sealed class CoPurchaseJob(
     private async Task CountAsync(long newest, CancellationToken cancellation)
     {
         var read = await baskets.ReadBasketsAsync(
-            options.Value.TogetherDays, MaxBasketSize, MaxBaskets, cancellation);
-        await baskets.WriteCoPurchasesAsync(
-            newest, Count(read, options.Value.SimilarLength, cancellation), cancellation);
+            options.Value.TogetherDays, CoPurchaseLists.MaxBasketSize, CoPurchaseLists.MaxBaskets, cancellation);
+        using var stream = new MemoryStream();
+        lists.Count(read, options.Value.ToListSettings(), cancellation).Write(stream);
+        await baskets.WriteCoPurchasesAsync(newest, stream.ToArray(), cancellation);
         await baskets.PruneAsync(cancellation);
         await orders.PruneAsync(cancellation);
-    }
-
-    private byte[] Count(IReadOnlyList<string[]> read, int length, CancellationToken cancellation)
-    {
-        var ids = new IdIndex();
-        var (rows, items) = (new List<int>(), new List<int>());
-        var count = 0;
-        foreach (var products in read)
-        {
-            foreach (var product in products.Select(catalogue.GetGroupId).Distinct())
-            {
-                rows.Add(count);
-                items.Add(ids.Add(product));
-            }
-
-            count++;
-        }
-
-        var model = CoPurchase.Fit(
-            Interactions.Create(count, ids.Count, [.. rows], [.. items]),
-            ids.Ids,
-            new CoPurchaseOptions { Neighbours = length, MinTogether = options.Value.TogetherMinBaskets },
-            cancellation);
-        using var stream = new MemoryStream();
-        model.Write(stream);
-        return stream.ToArray();
     }
 }

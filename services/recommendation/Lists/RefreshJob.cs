@@ -130,7 +130,7 @@ internal sealed partial class RefreshJob(
         ModelWithIds model;
         try
         {
-            model = await ModelWithIds.LoadAsync(artefacts, requested, cancellation);
+            model = await ModelLoader.LoadAsync(artefacts, requested, cancellation);
         }
         catch (InvalidDataException error)
         {

@@ -86,7 +86,7 @@ internal static partial class PlacementEndpoints
         }
 
         var version = await store.PutAsync(
-            name, settings.WithDefaults(current.Now), expectedVersion, ApiErrors.GetCallerName(user), cancellation);
+            name, settings.WithDefaults(current.Now.StrictByDefault), expectedVersion, ApiErrors.GetCallerName(user), cancellation);
         return version is { } saved
             ? TypedResults.Ok(new PlacementVersion { Name = name, Version = saved })
             : TypedResults.Problem(

@@ -1,6 +1,5 @@
 using Dapper;
 using Ecom.Contracts.Catalogue;
-using Ecom.Shops.Cleaning;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -142,87 +141,5 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             """;
 
         return database.QueryAsync<CatalogueProduct>(Sql, new { ids }, cancellation);
-    }
-}
-
-/// <summary>The product data that recommendations use.</summary>
-internal sealed record CatalogueProduct
-{
-    public required string ProductId { get; init; }
-
-    /// <summary>Increases with each change of the product.</summary>
-    public required long Version { get; init; }
-
-    public required string Name { get; init; }
-
-    public string? Brand { get; init; }
-
-    /// <summary>Path, levels separated by " / "; null if unknown.</summary>
-    public string? Category { get; init; }
-
-    public string[] OtherCategories { get; init; } = [];
-
-    /// <summary>The id of this variant's parent; null if it has none.</summary>
-    public string? GroupId { get; init; }
-
-    public string? GroupName { get; init; }
-
-    /// <summary>It is not stored, but set by <see cref="Grouping"/>.</summary>
-    public Ancestry? Ancestry { get; init; }
-
-    /// <summary>The <see cref="ProductDetails"/> as UTF-8 JSON; null until <see cref="ProductFillJob"/> ran.</summary>
-    public byte[]? Details { get; init; }
-
-    public string? ImageUrl { get; init; }
-
-    public string? Url { get; init; }
-
-    /// <summary>List price in minor units of the shop's base currency; null if unknown.</summary>
-    public long? Price { get; init; }
-
-    /// <summary>Currency of the price, ISO 4217.</summary>
-    public string? Currency { get; init; }
-
-    /// <summary>The units in stock. Null means unknown, not zero.</summary>
-    public int? Stock { get; init; }
-
-    /// <summary>Whether live orders have used up that stock.</summary>
-    public bool SoldOut { get; init; }
-
-    public required bool Active { get; init; }
-
-    /// <summary>When the shop first had it as active, in UTC; null if never, and the epoch if unknown.</summary>
-    public DateTime? AddedAt { get; init; }
-
-    /// <summary>Like <see cref="AddedAt"/>, but by the time at which ingestion received it.</summary>
-    public DateTime? ReceivedAt { get; init; }
-
-    /// <summary>The start of availability, inclusive; null if there is none.</summary>
-    public DateTimeOffset? AvailableFrom { get; init; }
-
-    /// <summary>The end of availability, exclusive; null if there is none.</summary>
-    public DateTimeOffset? AvailableUntil { get; init; }
-
-    /// <summary>The attributes and the options of a variant, as "name:value".</summary>
-    public string[] Attributes { get; init; } = [];
-
-    /// <summary>Whether it can be shown, ignoring its availability dates.</summary>
-    public bool CanBeSold => Active && Stock is not 0 && !SoldOut;
-
-    /// <summary>Returns whether the id is that of its parent, or of a parent further up.</summary>
-    public bool IsUnder(string id) => GroupId == id || Ancestry?.OuterIds.Contains(id) is true;
-
-    /// <summary>Returns whether any of its categories lies within any of the given ones.</summary>
-    public bool IsInAny(IReadOnlyList<string> categories)
-    {
-        foreach (var other in OtherCategories)
-        {
-            if (CategoryPath.IsWithinAny(other, categories))
-            {
-                return true;
-            }
-        }
-
-        return CategoryPath.IsWithinAny(Category, categories);
     }
 }

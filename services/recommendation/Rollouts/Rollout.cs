@@ -74,9 +74,6 @@ internal sealed record Rollout
         new(Number, RunningExperiment.Draw(unit, FirstSalt + (ulong)Number) < Share);
 }
 
-/// <summary>A visitor's group in a rollout.</summary>
-internal readonly record struct RolloutGroup(int Rollout, bool IsNewVersion);
-
 /// <summary>The values of <see cref="Rollout.State"/>.</summary>
 internal static class RolloutStates
 {

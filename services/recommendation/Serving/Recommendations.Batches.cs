@@ -21,7 +21,7 @@ internal sealed partial class Recommendations
         (first, var model) = ChooseModel(first, visitor);
         var onPage = new HashSet<Product>();
         var reserved = requests.SelectMany(GetBestPartners).ToHashSet();
-        requests = Array.ConvertAll(requests, request => WithGroups(request, model) with
+        requests = Array.ConvertAll(requests, request => selector.WithGroups(request, model) with
         {
             CustomerId = first.CustomerId,
             AnonymousId = first.AnonymousId,
@@ -48,7 +48,7 @@ internal sealed partial class Recommendations
         RecommendationRequest[] requests, CancellationToken cancellation)
     {
         var model = current.Served;
-        requests = Array.ConvertAll(requests, request => WithGroups(request, model));
+        requests = Array.ConvertAll(requests, request => selector.WithGroups(request, model));
         var visitors = Array.ConvertAll(requests, one => objections.UnlessObjecting(Visitor.Customer(one.CustomerId!)));
         var values = await ReadAsync();
         if (values.Where(IsOutdated).Select(one => one.Visitor).OfType<string>().ToArray() is [_, ..] outdated)

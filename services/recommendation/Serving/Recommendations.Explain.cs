@@ -25,7 +25,7 @@ internal sealed partial class Recommendations
         request = await WithCurrentIdAsync(request);
         var visitor = objections.UnlessObjecting(Visitor.From(request.CustomerId, request.AnonymousId));
         (request, var model) = ChooseModel(request, visitor);
-        request = WithGroups(request, model);
+        request = selector.WithGroups(request, model);
         var values = await lists.ReadAsync(model, visitor, GetSeeds(model, request));
         return Explain(await WithCartAsync(request, model, values), product, model, visitor, values);
     }
@@ -35,20 +35,13 @@ internal sealed partial class Recommendations
     {
         var candidates = Candidates.Begin(catalogue.Count);
         var now = clock.GetUtcNow();
-        var retrieval = CreateRetrieval(request, model, values, candidates, now);
+        var retrieval = selector.CreateRetrieval(request, model, values, candidates, now);
         var isKnown = request.CustomerId is not null;
-        var pool = Math.Max(MinCandidates, request.Count);
-        Retrieve(request, retrieval, candidates, pool);
-        ApplyRotation(request.Placement, visitor, candidates.Items);
-        Span<int> ranked = stackalloc int[pool];
-        ranked = ranked[..Selection.Rank(candidates.Items, request.Placement, request.Count, ranked)];
-        Span<int> places = stackalloc int[request.Count];
-        Span<bool> pinned = stackalloc bool[request.Count];
-        places = places[..Arrange(request, retrieval, candidates, ranked, now, places, pinned)];
-        retrieval.ChooseVariants(places, catalogue);
+        var withoutChance = request with { Placement = request.Placement with { Exploration = 0 } };
+        var selected = selector.Select(withoutChance, retrieval, candidates, visitor, ranksPool: true);
 
         var place = candidates.IndexOf(product);
-        var position = place < 0 || request.IsWithheld ? -1 : places.IndexOf(place);
+        var position = place < 0 || request.IsWithheld ? -1 : selected.Places.IndexOf(place);
         var chosen = place < 0 ? null : candidates.Items[place].Product;
         if (!product.IsVariant && product.Group.Variants is [var first, ..])
         {
@@ -83,7 +76,7 @@ internal sealed partial class Recommendations
                 : GetCode(exclusion) ?? (found.Count == 0 ? "not_listed" : "not_reached"),
             Lists = found,
             Exclusion = GetCode(exclusion),
-            Ranking = place < 0 ? null : ExplainRank(candidates, place, ranked.IndexOf(place)),
+            Ranking = place < 0 ? null : ExplainRank(candidates, place, selected.Ranked.IndexOf(place)),
             Rules = rules,
             ModelVersion = model?.Generation.ModelVersion,
             Ignored = request.Ignored,

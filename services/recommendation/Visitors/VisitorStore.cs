@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Recommendation;
 using Ecom.Messaging;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
@@ -171,7 +172,7 @@ internal sealed class VisitorStore
         var missing = await ReadMissingAsync(connection, retained, carts, cancellation);
 
         await UpsertInteractionsAsync(connection, retained.Concat(missing), cancellation);
-        await SearchRow.AddAsync(
+        await SearchWriter.AddAsync(
             connection,
             [.. messages.SelectMany(one => one.Searches).Where(search => !erasedIds.Covers(search.Visitor, search.At))],
             cancellation);

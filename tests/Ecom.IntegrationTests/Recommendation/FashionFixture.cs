@@ -56,11 +56,11 @@ public sealed class FashionFixture : IAsyncLifetime
             await Host.ConsumedAsync();
         }
 
-        await Host.Service.Services.GetRequiredService<RepurchaseIntervals>().EstimateAsync(default);
+        await Host.Service.Services.GetRequiredService<RepurchaseLoader>().EstimateAsync(default);
         await training;
         await Host.PublishAsync(await Training.ReceiveAsync<ModelPromoted>(_ => true));
         await Host.QueryAsync("placement=home", response => response.Model is not null);
-        await JobCycle.RunAsync<CoPurchaseLists>(Host.Service);
+        await JobCycle.RunAsync<CoPurchaseLoader>(Host.Service);
     }
 
     public async Task DisposeAsync()

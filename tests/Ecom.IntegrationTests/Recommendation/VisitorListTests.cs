@@ -54,7 +54,7 @@ public sealed class VisitorListTests(Backends backends) : IClassFixture<Backends
         ]);
         await SendAsync(Cancellation(undone[0]), Refund(undone[2]));
         await AddEarlierReleasesDataAsync();
-        await _host.Service.Services.GetRequiredService<RepurchaseIntervals>().EstimateAsync(default);
+        await _host.Service.Services.GetRequiredService<RepurchaseLoader>().EstimateAsync(default);
         Assert.Empty(await GetAsync("buy-again&customerId=once"));
 
         _host.Clock!.Now = _now.AddDays(14);

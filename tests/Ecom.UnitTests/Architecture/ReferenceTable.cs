@@ -1,3 +1,5 @@
+using Ecom.Recommendation.Serving;
+
 namespace Ecom.UnitTests.Architecture;
 
 /// <summary>The allowed project references; docs/architecture.md shows the same table.</summary>
@@ -6,6 +8,8 @@ internal static class ReferenceTable
     /// <summary>The projects that every service is built from.</summary>
     public static readonly string[] ServiceLibraries =
         ["Ecom.Shops", "Ecom.Hosting", "Ecom.Storage", "Ecom.Messaging", "Ecom.OnlineState", "Ecom.Webhooks"];
+
+    private const string Core = "Ecom.Recommendation.Core";
 
     private static readonly string[] _services =
     [
@@ -29,6 +33,7 @@ internal static class ReferenceTable
         ["Ecom.Algorithms.Trees"] = ["Ecom.Algorithms"],
         ["Ecom.Algorithms.Deep"] = ["Ecom.Algorithms"],
         ["Ecom.Rules"] = [],
+        [Core] = ["Ecom.Algorithms", "Ecom.Contracts", "Ecom.Rules", "Ecom.Shops"],
         ["Ecom.Shops"] = [],
         ["Ecom.Hosting"] = ["Ecom.Shops"],
         ["Ecom.Storage"] = ["Ecom.Hosting", "Ecom.Shops"],
@@ -43,6 +48,7 @@ internal static class ReferenceTable
         [
             "Ecom.Cli", "Ecom.Client", "Ecom.Simulator", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",
             "Ecom.Algorithms.Deep", "Ecom.Rules", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import", "Ecom.Forecasting",
+            "Ecom.Training", Core,
         ],
     };
 
@@ -64,6 +70,7 @@ internal static class ReferenceTable
             return _services.Contains(to) ? $"{from} may not use {to}: services talk by messages and HTTP."
                 : _allowedForServices.Contains(to)
                     || (from, to) is ("Ecom.Training", "Ecom.Algorithms.Trees" or "Ecom.Algorithms.Deep")
+                        or ("Ecom.Training" or "Ecom.Recommendation", Core)
                         or ("Ecom.Forecasting", "Ecom.Algorithms.Trees") ? null
                 : $"{from} may not use {to}.";
         }
@@ -75,7 +82,12 @@ internal static class ReferenceTable
 
     /// <summary>Returns the project of a type from its name, since namespaces start with the project name.</summary>
     public static string? FindProject(string type) =>
-        Array.Find(_prefixes, prefix => type.StartsWith(prefix, StringComparison.Ordinal))?[..^1];
+        Array.Find(_prefixes, prefix => type.StartsWith(prefix, StringComparison.Ordinal))?[..^1] switch
+        {
+            "Ecom.Recommendation" when typeof(ProductSelector).Assembly.GetType(type.Split('+', '<', '[', '&')[0])
+                is not null => Core,
+            var project => project,
+        };
 
     private static bool IsKnown(string project) => _services.Contains(project) || _allowed.ContainsKey(project);
 }

@@ -7,7 +7,6 @@ using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Serving;
 using Ecom.Recommendation.Visitors;
 using Ecom.UnitTests.Algorithms.Recommendation;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ecom.UnitTests.Recommendation;
 
@@ -15,13 +14,13 @@ public sealed class CandidateRetrievalTests
 {
     private const int Enough = 60;
 
-    private readonly Catalogue _catalogue = new(store: null!, NullLogger<Catalogue>.Instance);
+    private readonly Catalogue _catalogue = new();
     private readonly PopularLists _popular;
     private readonly ServedModel _model;
 
     public CandidateRetrievalTests()
     {
-        _popular = new PopularLists(lists: null!, _catalogue, NullLogger<PopularLists>.Instance);
+        _popular = new PopularLists(_catalogue);
         var recommender = Popularity.Fit(SampleShops.From(10, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]), SampleShops.Ids(10));
         var generation = new Generation
         {

@@ -2,7 +2,6 @@ using Ecom.Recommendation;
 using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Products;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Recommendation;
@@ -73,10 +72,10 @@ public sealed class ContentListsTests
 
     private static ContentLists Create(params CatalogueProduct[] products)
     {
-        var catalogue = new Catalogue(store: null!, NullLogger<Catalogue>.Instance);
+        var catalogue = new Catalogue();
         catalogue.Apply(products);
         var options = Options.Create(new RecommendationOptions());
-        var lists = new ContentLists(catalogue, null!, options, TimeProvider.System, NullLogger<ContentLists>.Instance);
+        var lists = new ContentLists(catalogue, options.Value.ToListSettings());
         lists.Update(null, _start.AddDays(1));
         return lists;
     }

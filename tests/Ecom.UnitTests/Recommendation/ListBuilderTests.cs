@@ -3,7 +3,6 @@ using Ecom.Recommendation;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Visitors;
 using Ecom.UnitTests.Algorithms.Recommendation;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Recommendation;
 
@@ -43,7 +42,7 @@ public sealed class ListBuilderTests
     {
         var learnt = new ModelWithIds(_recommender, new Dictionary<string, double> { ["view"] = 0, ["cart"] = 2 });
         string Made(params (int Item, string Interest)[] interests) => Format(new CompactList(
-            new ListBuilder(Options.Create(new RecommendationOptions()))
+            new ListBuilder(new ListSettings())
                 .Build(History("a:browser", interests), 1, learnt)));
 
         Assert.Equal("3 1", Made((0, "Bought"), (2, "Carted")));
@@ -55,7 +54,7 @@ public sealed class ListBuilderTests
     public void Bought_or_hidden_products_are_offered_to_neither_a_customer_nor_a_browser()
     {
         var history = History("c:ann", (0, "Bought"), (1, "Seen")) with { Bought = ["item-0"], Hidden = ["item-3"] };
-        var maker = new ListBuilder(Options.Create(new RecommendationOptions()));
+        var maker = new ListBuilder(new ListSettings());
 
         Assert.Equal("1", Format(new CompactList(maker.Build(history, 1, _model))));
         Assert.Equal("1", Format(new CompactList(maker.Build(history with { Visitor = "a:browser" }, 1, _model))));
@@ -65,7 +64,7 @@ public sealed class ListBuilderTests
     private static float GetWeight(string interest) => new InterestWeights().GetWeight(Enum.Parse<Interest>(interest));
 
     private static byte[] Build(RecommendationOptions options, params (int Item, string Interest)[] interests) =>
-        new ListBuilder(Options.Create(options)).Build(
+        new ListBuilder(options.ToListSettings()).Build(
             History("a:browser", interests), 1, _model);
 
     private static VisitorHistory History(string visitor, params (int Item, string Interest)[] interests) => new()

@@ -7,7 +7,6 @@ using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Serving;
 using Ecom.Recommendation.Visitors;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Ecom.UnitTests.Recommendation;
 
@@ -201,7 +200,7 @@ public sealed class VariantTests : IDisposable
         return string.Join(' ', candidates.Items.ToArray().Select(candidate => candidate.Product.Id));
     }
 
-    private static Catalogue CreateCatalogue() => new(store: null!, NullLogger<Catalogue>.Instance);
+    private static Catalogue CreateCatalogue() => new();
 
     private static CatalogueProduct Variant(string id) =>
         Item(id, id[..3]) with { Attributes = [$"colour:{id[4..7]}", $"Größe:{id[8..]}"] };

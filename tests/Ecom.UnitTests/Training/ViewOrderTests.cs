@@ -4,7 +4,6 @@ using Ecom.Recommendation;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Visitors;
 using Ecom.Testing;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Training;
 
@@ -44,7 +43,7 @@ public sealed class ViewOrderTests
             Hidden = newestFirst,
             Carried = [],
         };
-        var list = new ListBuilder(Options.Create(new RecommendationOptions())).Build(history, 1, model);
+        var list = new ListBuilder(new ListSettings()).Build(history, 1, model);
         return model.ProductIds[new CompactList(list).ProductAt(0)];
     }
 

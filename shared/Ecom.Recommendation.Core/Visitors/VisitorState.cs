@@ -59,8 +59,7 @@ internal readonly ref struct VisitorState
     public VisitorActivity Activity { get; }
 
     /// <summary>
-    /// The sequence number of the data that the state was built from. See
-    /// <see cref="Recommendation.Visitors.VisitorStore"/>.
+    /// The sequence number of the data that the state was built from. A higher number means newer data.
     /// </summary>
     public long Sequence { get; }
 

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Lists;
 
@@ -63,8 +64,7 @@ internal readonly ref struct CompactList
     }
 
     /// <summary>
-    /// The sequence number of the data that the list was built from. See
-    /// <see cref="Recommendation.Visitors.VisitorStore"/>.
+    /// The sequence number of the data that the list was built from. A higher number means newer data.
     /// </summary>
     public long Sequence { get; }
 

@@ -1,17 +1,11 @@
 using System.Collections.Concurrent;
-using Ecom.Hosting.Jobs;
+using Ecom.Recommendation.Lists.Content;
 
 namespace Ecom.Recommendation.Products;
 
-/// <summary>An in-memory cache of all products and their groups, refreshed several times a second.</summary>
-internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
-    : PollingCache("the catalogue", TimeSpan.FromMilliseconds(300), logger)
+/// <summary>An in-memory cache of all products and their groups.</summary>
+internal sealed class Catalogue
 {
-    private const int BatchSize = 2_000;
-
-    // Changes can commit out of timestamp order, so each read looks back further than a transaction lasts.
-    private static readonly TimeSpan _overlap = TimeSpan.FromSeconds(15);
-
     private readonly ConcurrentDictionary<string, Product> _products = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<ulong, Product> _byHash = [];
     private readonly Lock _adding = new();
@@ -20,7 +14,6 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
     private volatile int _version;
     private volatile int _groupingVersion;
     private int _count;
-    private DateTimeOffset _since = DateTimeOffset.UnixEpoch;
 
     public CatalogueTerms Terms { get; } = new();
 
@@ -104,25 +97,6 @@ internal sealed class Catalogue(CatalogueStore store, ILogger<Catalogue> logger)
         SetListed(SortedProducts.Update(_listed, changed, _ => true));
         _groupingVersion += isRegrouped ? 1 : 0;
         _version++;
-    }
-
-    protected override async Task RefreshAsync(CancellationToken cancellation)
-    {
-        // Because reads overlap, most changes are seen more than once. Only the new ones are read in full.
-        var (changes, now) = await store.ReadChangedAsync(_since, cancellation);
-        var batches = changes.Where(change => Find(change.ProductId)?.UpdatedAt != change.UpdatedAt)
-            .OrderBy(change => change.ProductId, StringComparer.Ordinal)
-            .Chunk(BatchSize);
-        foreach (var batch in batches)
-        {
-            Apply(await store.ReadAsync(Array.ConvertAll(batch, change => change.ProductId), cancellation));
-            foreach (var (id, updatedAt) in batch)
-            {
-                Intern(id).UpdatedAt = updatedAt;
-            }
-        }
-
-        _since = now - _overlap;
     }
 
     // Variants repeat most of their text. The pool lasts for one batch, so it never holds on to outdated values.

@@ -1,22 +1,21 @@
 using System.Collections.Frozen;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Products;
-using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>Caches the co-purchased products of each product, with their counts, in each replica.</summary>
-internal sealed class CoPurchaseLists(BasketStore baskets, Catalogue catalogue, ILogger<CoPurchaseLists> logger)
-    : PollingCache("co-purchase lists", TimeSpan.FromSeconds(2), logger)
+internal sealed class CoPurchaseLists(Catalogue catalogue)
 {
+    // These limit the memory and time of a count. Wholesale baskets do not indicate which products belong together.
+    public const int MaxBaskets = 100_000;
+    public const int MaxBasketSize = 200;
+
     // Chance puts one independent pair in 40 this far above its expected count.
     private const double MinLogLikelihoodRatio = 3.84;
 
     private volatile FrozenDictionary<string, BoughtTogether[]> _lists =
         FrozenDictionary<string, BoughtTogether[]>.Empty;
-
-    private long _revision;
 
     /// <summary>Returns the groups bought together with a product's group, best first.</summary>
     public BoughtTogether[] GetPartners(string productId) =>
@@ -34,19 +33,31 @@ internal sealed class CoPurchaseLists(BasketStore baskets, Catalogue catalogue, 
         return [.. partners.Where(partner => partner.Evidence.LogLikelihoodRatio >= min)];
     }
 
-    protected override async Task RefreshAsync(CancellationToken cancellation)
+    /// <summary>Counts the pairs of groups in baskets.</summary>
+    public CoPurchase Count(IEnumerable<string[]> baskets, ListSettings settings, CancellationToken cancellation)
     {
-        if (await baskets.ReadCoPurchasesAsync(_revision, cancellation) is not { } newer)
+        var ids = new IdIndex();
+        var (rows, items) = (new List<int>(), new List<int>());
+        var count = 0;
+        foreach (var products in baskets)
         {
-            return;
+            foreach (var product in products.Select(catalogue.GetGroupId).Distinct())
+            {
+                rows.Add(count);
+                items.Add(ids.Add(product));
+            }
+
+            count++;
         }
 
-        using var stream = new MemoryStream(newer.Model);
-        _lists = BuildLists((CoPurchase)RecommenderFormat.Read(stream));
-        _revision = newer.Revision;
+        return CoPurchase.Fit(
+            Interactions.Create(count, ids.Count, [.. rows], [.. items]),
+            ids.Ids,
+            new CoPurchaseOptions { Neighbours = settings.SimilarLength, MinTogether = settings.TogetherMinBaskets },
+            cancellation);
     }
 
-    private FrozenDictionary<string, BoughtTogether[]> BuildLists(CoPurchase counts) =>
+    public void Replace(CoPurchase counts) => _lists =
         Enumerable.Range(0, counts.ItemIds.Count)
         .Select(item => (Id: counts.ItemIds[item], List: KeepSignificant(counts.GetPartners(item))))
         .Where(product => product.List.Count > 0)

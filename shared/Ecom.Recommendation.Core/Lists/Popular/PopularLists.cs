@@ -1,4 +1,3 @@
-using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Products;
 
@@ -7,8 +6,7 @@ namespace Ecom.Recommendation.Lists.Popular;
 /// <summary>
 /// Caches the lists shared by all visitors or by a segment. The last known lists are served while Redis is unavailable.
 /// </summary>
-internal sealed class PopularLists(ListStore lists, Catalogue catalogue, ILogger<PopularLists> logger)
-    : PollingCache("popular products", TimeSpan.FromSeconds(1), logger)
+internal sealed class PopularLists(Catalogue catalogue)
 {
     private volatile SegmentList?[] _segments = [];
 
@@ -20,16 +18,6 @@ internal sealed class PopularLists(ListStore lists, Catalogue catalogue, ILogger
 
     /// <summary>Returns a segment's popular products, or null if there are none or the number is 0.</summary>
     public SegmentList? FindSegment(byte number) => _segments is var all && number < all.Length ? all[number] : null;
-
-    protected override async Task RefreshAsync(CancellationToken cancellation)
-    {
-        var read = await lists.ReadPopularAsync();
-        Replace(read.Popular, read.Trending);
-        if (read.Segments is { } segments)
-        {
-            Replace(segments);
-        }
-    }
 
     /// <summary>
     /// Replaces the served lists. An empty list means that it was lost, so the last known lists are retained.

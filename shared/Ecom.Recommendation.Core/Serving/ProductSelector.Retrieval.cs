@@ -4,7 +4,7 @@ using Ecom.Recommendation.Visitors;
 namespace Ecom.Recommendation.Serving;
 
 // Collects the candidates of a request.
-internal sealed partial class Recommendations
+internal sealed partial class ProductSelector
 {
     // The number of candidates per requested product, so that diversity, rotation and rules have a choice.
     private const int CandidatesPerItem = 4;
@@ -14,22 +14,20 @@ internal sealed partial class Recommendations
     private const float FilterPenalty = 1_000;
     private const float SeenPenalty = 100;
 
-    private readonly bool _excludeBought = options.Value.ExcludeBought;
-
     private FilterMatches Matches => field ??= new(catalogue);
 
-    private CandidateRetrieval CreateRetrieval(
+    public CandidateRetrieval CreateRetrieval(
         RecommendationRequest request,
         ServedModel? model,
         VisitorValues values,
         Candidates candidates,
         DateTimeOffset now) => new(
-            request, model, values, candidates, _excludeBought && request.Placement.ExcludeBought)
+            request, model, values, candidates, settings.ExcludeBought && request.Placement.ExcludeBought)
         {
             CoPurchases = coPurchases,
             Content = content,
             Intervals = intervals,
-            SearchDays = options.Value.SessionLifetime.TotalDays,
+            SearchDays = settings.SessionLifetime.TotalDays,
             Segment = popular.FindSegment(new VisitorState(values.State).Segment),
             ExcludeSeen = request.Placement.ExcludeSeen,
             Now = now,

@@ -1,6 +1,5 @@
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Visitors;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Lists;
 
@@ -11,7 +10,7 @@ namespace Ecom.Recommendation.Lists;
 /// A product is weighted by the strongest interest shown in it, using the model's learnt weights or else the configured
 /// ones. The model applies its own time decay.
 /// </remarks>
-internal sealed class ListBuilder(IOptions<RecommendationOptions> options, Catalogue? catalogue = null)
+internal sealed class ListBuilder(ListSettings settings, Catalogue? catalogue = null)
 {
     // Some placements show products from the visitor's history again. The best few are enough.
     private const int MaxFromHistory = 20;
@@ -23,11 +22,11 @@ internal sealed class ListBuilder(IOptions<RecommendationOptions> options, Catal
     public byte[] Build(VisitorHistory history, long sequence, ModelWithIds model)
     {
         var weighted = Weigh(history.Interactions, model);
-        IEnumerable<string> bought = options.Value.ExcludeBought ? history.Bought : [];
+        IEnumerable<string> bought = settings.ExcludeBought ? history.Bought : [];
         string[] excluded = [.. bought.Concat(history.Hidden).Select(id => GetModelId(id, model))];
         var items = weighted.Length == 0
             ? []
-            : model.Recommend(weighted, excluded, options.Value.ListLength, MaxFromHistory);
+            : model.Recommend(weighted, excluded, settings.ListLength, MaxFromHistory);
         return CompactList.Encode(sequence, items);
     }
 
@@ -45,10 +44,10 @@ internal sealed class ListBuilder(IOptions<RecommendationOptions> options, Catal
     // Training gives no weight to a kind of event that its data lacked. No interest counts less than a view.
     private float GetWeight(Interest interest, ModelWithIds model)
     {
-        var configured = options.Value.Weights;
+        var configured = settings.Weights;
         if (model.LearntWeights is not { Count: > 0 } learnt)
         {
-            return configured.GetWeight(interest);
+            return configured[(int)interest];
         }
 
         var own = learnt.GetValueOrDefault(interest switch
@@ -59,7 +58,7 @@ internal sealed class ListBuilder(IOptions<RecommendationOptions> options, Catal
             Interest.Wished => "favourite",
             _ => "view",
         });
-        var floor = MinShare * learnt.Values.Max() * configured.GetWeight(interest) / configured.Bought;
+        var floor = MinShare * learnt.Values.Max() * configured[(int)interest] / configured[(int)Interest.Bought];
         return (float)Math.Max(Math.Max(own, learnt.GetValueOrDefault("view")), floor);
     }
 }

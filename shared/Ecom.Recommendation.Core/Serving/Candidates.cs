@@ -74,6 +74,7 @@ internal sealed class Candidates
     private Candidate[] _items = new Candidate[256];
     private int[] _stamps = [];
     private int[] _places = [];
+    private int[] _buffer = [];
     private int _stamp;
 
     public int Count { get; private set; }
@@ -99,6 +100,10 @@ internal sealed class Candidates
 
         return candidates;
     }
+
+    /// <summary>Returns space for indexes, which the next call overwrites.</summary>
+    public Span<int> GetBuffer(int length) =>
+        (_buffer.Length < length ? _buffer = new int[2 * length] : _buffer).AsSpan(0, length);
 
     /// <summary>Returns whether the product's group is a candidate.</summary>
     public bool IsKnown(Product product) => IndexOf(product) >= 0;

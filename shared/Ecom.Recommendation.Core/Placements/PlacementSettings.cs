@@ -84,8 +84,7 @@ internal sealed record PlacementSettings
     public Dictionary<string, Dictionary<string, string>>? ReasonTexts { get; init; }
 
     /// <summary>Fills in the defaults that depend on the installation.</summary>
-    public PlacementSettings WithDefaults(SettingsSnapshot current) =>
-        this with { Strict = _strict ?? current.StrictByDefault };
+    public PlacementSettings WithDefaults(bool isStrict) => this with { Strict = _strict ?? isStrict };
 
     /// <summary>Returns the validation errors by JSON path.</summary>
     /// <param name="maxCount">The maximum number of products in a response.</param>

@@ -1,35 +1,17 @@
-using System.Diagnostics;
-using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Products;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Lists.Content;
 
 /// <summary>Holds the lists that need only the catalogue: similar products, search matches and new arrivals.</summary>
-internal sealed class ContentLists(
-    Catalogue catalogue,
-    CurrentModel current,
-    IOptions<RecommendationOptions> options,
-    TimeProvider clock,
-    ILogger<ContentLists> logger)
-    : PollingCache("the product index", TimeSpan.FromMilliseconds(300), logger)
+internal sealed class ContentLists(Catalogue catalogue, ListSettings settings)
 {
     private const int MaxNewArrivals = 10_000;
-
-    // A catalogue that changes constantly gets a small share of a core, but is never more than seconds behind.
-    private const int PauseFactor = 20;
-    private static readonly TimeSpan _maxPause = TimeSpan.FromSeconds(3);
-
-    // Popularity and availability change without a change of the catalogue.
-    private static readonly TimeSpan _maxAge = TimeSpan.FromSeconds(15);
 
     private volatile Entry?[] _entries = [];
     private volatile bool[] _isInModel = [];
     private volatile TermIndex _available = new([]);
     private volatile TermIndex _new = new([]);
-    private (int Version, long? Generation, long Period) _inputs;
-    private (long At, TimeSpan Length) _pause;
 
     /// <summary>The new arrivals, newest first.</summary>
     public RankedProduct[] NewArrivals { get; private set; } = [];
@@ -65,7 +47,7 @@ internal sealed class ContentLists(
         Array.ForEach(known, number => isInModel[number] = true);
 
         var arrivals = new Arrivals(groups);
-        var since = now.UtcDateTime.AddDays(-options.Value.NewArrivalDays);
+        var since = now.UtcDateTime.AddDays(-settings.NewArrivalDays);
         var builtAt = model?.Generation.CreatedAt.UtcDateTime;
         (Product Group, DateTime At)[] available =
         [
@@ -81,20 +63,6 @@ internal sealed class ContentLists(
             .. available.Where(one => one.At > since).OrderByDescending(one => one.At).ThenBy(one => one.Group.Rank)
                 .Take(MaxNewArrivals).Select((one, at) => new RankedProduct(one.Group, 10f / (10 + at))),
         ];
-    }
-
-    protected override Task RefreshAsync(CancellationToken cancellation)
-    {
-        var (model, now, started) = (current.Served, clock.GetUtcNow(), Stopwatch.GetTimestamp());
-        var inputs = (catalogue.Version, model?.Generation.Number, now.UtcTicks / _maxAge.Ticks);
-        if (inputs != _inputs && Stopwatch.GetElapsedTime(_pause.At) >= _pause.Length)
-        {
-            Update(model, now);
-            var pause = PauseFactor * Stopwatch.GetElapsedTime(started);
-            (_inputs, _pause) = (inputs, (Stopwatch.GetTimestamp(), pause < _maxPause ? pause : _maxPause));
-        }
-
-        return Task.CompletedTask;
     }
 
     // Only the groups that have changed are read again.

@@ -1,0 +1,42 @@
+using System.Diagnostics;
+using Ecom.Algorithms.Repurchase;
+using Ecom.Hosting.Jobs;
+
+namespace Ecom.Recommendation.Lists.BuyAgain;
+
+/// <summary>Reads a sample of recent buyers, to learn what they buy again.</summary>
+internal sealed class RepurchaseLoader(
+    PurchaseStore store, RepurchaseIntervals intervals, ILogger<RepurchaseLoader> logger)
+    : PollingCache("repurchase intervals", TimeSpan.FromSeconds(5), logger)
+{
+    private const int BatchSize = 200;
+
+    // A small shop is read every few seconds, and the largest sample every seven minutes.
+    private static readonly TimeSpan _pausePerLine = TimeSpan.FromMilliseconds(2);
+
+    private (long At, int Lines) _last;
+
+    /// <summary>Estimates the intervals now, and returns the number of order lines that it read.</summary>
+    public async Task<int> EstimateAsync(CancellationToken cancellation)
+    {
+        var (sample, lines) = (new List<IEnumerable<Purchase>>(), 0);
+        var buyers = await store.ReadBuyersAsync(RepurchaseCounts.MaxOrders, cancellation);
+        foreach (var batch in buyers.Chunk(BatchSize).TakeWhile(_ => lines < RepurchaseCounts.MaxLines))
+        {
+            var read = await store.ReadAsync(batch, cancellation);
+            sample.AddRange(read);
+            lines += read.Sum(buyer => buyer.Count());
+        }
+
+        intervals.Estimate(sample);
+        return lines;
+    }
+
+    protected override async Task RefreshAsync(CancellationToken cancellation)
+    {
+        if (Stopwatch.GetElapsedTime(_last.At) >= _last.Lines * _pausePerLine)
+        {
+            _last = (Stopwatch.GetTimestamp(), await EstimateAsync(cancellation));
+        }
+    }
+}
