@@ -120,7 +120,10 @@ internal sealed class InteractionsRecordedConsumer(
 
     private static ProductDay ToDay(Interaction item)
     {
-        var day = new ProductDay(item.ProductId!, DateOnly.FromDateTime(item.OccurredAt.UtcDateTime));
+        var day = new ProductDay(item.ProductId!, DateOnly.FromDateTime(item.OccurredAt.UtcDateTime))
+        {
+            Visitor = GetVisitor(item),
+        };
         return item.Kind == InteractionKind.ProductAdded ? day with { Carts = 1 } : day with { Views = 1 };
     }
 }

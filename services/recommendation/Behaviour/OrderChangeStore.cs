@@ -62,7 +62,10 @@ internal sealed class OrderChangeStore(NpgsqlDataSource database, VisitorStore v
             await PurchaseStore.ReplaceRefundsAsync(connection, change, cancellation);
             if (change.Current.Order is { Source.IsBot: false } order)
             {
-                await visitors.WriteAsync(connection, [VisitorUpdate.From(entry, order)], cancellation);
+                // The first version has settled whether the order is a repeat.
+                var update = VisitorUpdate.From(entry, order);
+                update = update with { Days = [.. update.Days.Select(day => day with { Visitor = null })] };
+                await visitors.WriteAsync(connection, [update], cancellation);
                 await outcomes.WriteAsync(
                     connection, OutcomeEvent.From(order with { EventId = Guid.NewGuid() }), cancellation);
             }

@@ -49,6 +49,7 @@ internal sealed class ControlGroup
     {
         Sources = [PlacementSources.GetName(ListSource.Popular)],
         Fallback = [],
+        Mix = false,
         Diversity = 0,
         Exploration = 0,
         Rotation = 0,

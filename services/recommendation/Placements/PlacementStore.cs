@@ -125,10 +125,19 @@ internal sealed class PlacementStore(NpgsqlDataSource database, ChangeStore chan
         {
             Name = Name,
             Version = Version,
-            Settings = JsonSerializer.Deserialize<PlacementSettings>(Settings, JsonSerializerOptions.Web)!,
+            Settings = ReadSettings(),
             ChangedBy = ChangedBy,
             ChangedAt = ChangedAt,
         };
+
+        // A built-in placement that nobody has saved follows the defaults of this release.
+        private PlacementSettings ReadSettings()
+        {
+            var stored = JsonSerializer.Deserialize<PlacementSettings>(Settings, JsonSerializerOptions.Web)!;
+            return (Version, ChangedBy) is (1, "default") && DefaultPlacements.All.TryGetValue(Name, out var defaults)
+                ? defaults with { Strict = stored.Strict }
+                : stored;
+        }
     }
 }
 

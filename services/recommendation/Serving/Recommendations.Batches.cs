@@ -75,7 +75,7 @@ internal sealed partial class Recommendations
             requests.Select((request, at) => lists.ReadAsync(model, visitors[at], GetSeeds(model, request)).AsTask()));
 
         bool IsOutdated(VisitorValues one) =>
-            !one.IsUnavailable && (new VisitorActivity(one.State).Length == 0
+            !one.IsUnavailable && (!new VisitorActivity(one.State).IsComplete
                 || (model is not null && new CompactList(one.List).Sequence < new VisitorState(one.State).Sequence));
     }
 

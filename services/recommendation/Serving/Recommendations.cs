@@ -92,5 +92,5 @@ internal sealed partial class Recommendations(
 
     // Lists that are lost, or older than the last event, are rebuilt for the next request.
     private static bool IsStale(CandidateRetrieval retrieval, ServedModel? model) =>
-        retrieval.Activity.Length == 0 || (model is not null && retrieval.List.Sequence < retrieval.State.Sequence);
+        !retrieval.Activity.IsComplete || (model is not null && retrieval.List.Sequence < retrieval.State.Sequence);
 }

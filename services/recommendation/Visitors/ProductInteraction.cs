@@ -1,3 +1,5 @@
+using Ecom.Recommendation.Lists.Popular;
+
 namespace Ecom.Recommendation.Visitors;
 
 /// <summary>A visitor's interaction with a product.</summary>
@@ -49,4 +51,11 @@ internal sealed record ProductDay(string ProductId, DateOnly Day)
     public int Carts { get; init; }
 
     public int Views { get; init; }
+
+    /// <summary>The visitor, or null if the event is never a repeat.</summary>
+    public string? Visitor { get; init; }
+
+    public bool IsRepeat { get; init; }
+
+    public int Week => Demand.ToWeek(Day.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber);
 }

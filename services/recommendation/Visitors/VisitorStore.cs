@@ -171,12 +171,14 @@ internal sealed class VisitorStore
             .Where(cart => !erasedIds.Covers(cart.Visitor, cart.At));
         var missing = await ReadMissingAsync(connection, retained, carts, cancellation);
 
+        var days = await ProductDayWriter.MarkRepeatsAsync(
+            connection, [.. messages.SelectMany(message => message.Days)], cancellation);
         await UpsertInteractionsAsync(connection, retained.Concat(missing), cancellation);
         await SearchWriter.AddAsync(
             connection,
             [.. messages.SelectMany(one => one.Searches).Where(search => !erasedIds.Covers(search.Visitor, search.At))],
             cancellation);
-        await UpsertDaysAsync(connection, [.. messages.SelectMany(message => message.Days)], cancellation);
+        await ProductDayWriter.AddAsync(connection, days, cancellation);
         Basket[] baskets = [.. messages.Select(message => message.Basket).OfType<Basket>()];
         await BasketStore.AddAsync(connection, baskets, cancellation);
         await OrderStore.AddAsync(
@@ -281,36 +283,6 @@ internal sealed class VisitorStore
                 CartTimes = rows.Select(row => row.LastCartEvent?.At).ToArray(),
                 Ratings = rows.Select(row => row.LastRated?.Rating).ToArray(),
                 RatingTimes = rows.Select(row => row.LastRated?.At).ToArray(),
-            },
-            cancellation);
-    }
-
-    private static async Task UpsertDaysAsync(
-        NpgsqlConnection connection, IReadOnlyCollection<ProductDay> days, CancellationToken cancellation)
-    {
-        const string Sql = """
-            insert into product_days (product_id, day, orders, carts, views)
-            select * from unnest(@Products, @Days, @Orders, @Carts, @Views)
-            on conflict (product_id, day) do update
-            set orders = product_days.orders + excluded.orders,
-                carts = product_days.carts + excluded.carts,
-                views = product_days.views + excluded.views
-            """;
-
-        var rows = days
-            .GroupBy(day => (day.ProductId, day.Day))
-            .OrderBy(group => group.Key.ProductId, StringComparer.Ordinal)
-            .ThenBy(group => group.Key.Day)
-            .ToArray();
-        await connection.ExecuteAsync(
-            Sql,
-            new
-            {
-                Products = rows.Select(row => row.Key.ProductId).ToArray(),
-                Days = rows.Select(row => row.Key.Day.ToDateTime(TimeOnly.MinValue)).ToArray(),
-                Orders = rows.Select(row => row.Sum(day => day.Orders)).ToArray(),
-                Carts = rows.Select(row => row.Sum(day => day.Carts)).ToArray(),
-                Views = rows.Select(row => row.Sum(day => day.Views)).ToArray(),
             },
             cancellation);
     }

@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Recommendation;
 using Ecom.Contracts.Orders;
 using Ecom.Messaging;
 
@@ -40,7 +41,11 @@ internal sealed record VisitorUpdate(InboxEntry Message)
                    from id in basket.Products
                    select new ProductInteraction(visitor, id, ProductAction.Bought, order.PlacedAt),
             ],
-            Days = [.. order.Lines.Select(line => new ProductDay(line.ProductId, basket.Day) { Orders = 1 })],
+            Days =
+            [
+                .. order.Lines.Select(line =>
+                    new ProductDay(line.ProductId, basket.Day) { Orders = 1, Visitor = basket.Visitor }),
+            ],
             Basket = basket,
             Sold = order.Backfill ? [] : SoldUnitsRow.From(order),
         };
@@ -57,6 +62,7 @@ internal sealed record VisitorUpdate(InboxEntry Message)
         return merged.Count == 0 ? this : this with
         {
             Interactions = [.. Interactions.Select(entry => entry with { Visitor = Current(entry.Visitor) })],
+            Days = [.. Days.Select(day => day.Visitor is null ? day : day with { Visitor = Current(day.Visitor) })],
             Carts = [.. Carts.Select(cart => cart with { Visitor = Current(cart.Visitor) })],
             Searches = [.. Searches.Select(search => search with { Visitor = Current(search.Visitor) })],
             Basket = Basket is { Visitor: { } buyer } ? Basket with { Visitor = Current(buyer) } : Basket,

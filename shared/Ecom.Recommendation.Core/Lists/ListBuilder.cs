@@ -18,6 +18,9 @@ internal sealed class ListBuilder(ListSettings settings, Catalogue? catalogue = 
     // A learnt weight is at least this share of the configured one, on the scale of the largest learnt weight.
     private const double MinShare = 0.25;
 
+    /// <summary>Whether to find the reasons, which cost more than the list and do not change it.</summary>
+    public bool HasReasons { get; init; } = true;
+
     /// <summary>Returns the encoded list, without purchased or hidden products.</summary>
     public byte[] Build(VisitorHistory history, long sequence, ModelWithIds model)
     {
@@ -26,7 +29,7 @@ internal sealed class ListBuilder(ListSettings settings, Catalogue? catalogue = 
         string[] excluded = [.. bought.Concat(history.Hidden).Select(id => GetModelId(id, model))];
         var items = weighted.Length == 0
             ? []
-            : model.Recommend(weighted, excluded, settings.ListLength, MaxFromHistory);
+            : model.Recommend(weighted, excluded, settings.ListLength, MaxFromHistory, HasReasons);
         return CompactList.Encode(sequence, items);
     }
 

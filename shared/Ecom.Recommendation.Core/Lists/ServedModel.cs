@@ -42,11 +42,13 @@ internal sealed class ModelWithIds
     /// <param name="exclude">The products to exclude.</param>
     /// <param name="count">The maximum number of products from outside the history.</param>
     /// <param name="maxFromHistory">The maximum number of products from the history.</param>
+    /// <param name="hasReasons">Whether to find the product in the history that contributed most to each.</param>
     public IReadOnlyList<ModelItem> Recommend(
         IReadOnlyCollection<(string Product, float Weight)> history,
         IReadOnlyCollection<string> exclude,
         int count,
-        int maxFromHistory)
+        int maxFromHistory,
+        bool hasReasons = true)
     {
         var known = history.Where(one => _indexes.ContainsKey(one.Product)).ToArray();
         var seen = Array.ConvertAll(known, one => _indexes[one.Product]);
@@ -56,6 +58,11 @@ internal sealed class ModelWithIds
         var chosen = isSeen[false].Take(count)
             .Concat(isSeen[true].Take(maxFromHistory))
             .OrderByDescending(item => item.Score);
+        if (!hasReasons)
+        {
+            return [.. chosen.Select(item => new ModelItem(item.Item, item.Score, -1))];
+        }
+
         return [.. _recommender.Explain(weighted, [.. chosen]).Select(item =>
             new ModelItem(item.Item, item.Score, item.Because))];
     }

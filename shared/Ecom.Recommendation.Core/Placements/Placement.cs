@@ -1,5 +1,7 @@
 using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Filters;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Serving;
 
 namespace Ecom.Recommendation.Placements;
@@ -29,6 +31,12 @@ internal sealed record Placement
 
     /// <summary>Whether products that the customer bought are excluded.</summary>
     public required bool ExcludeBought { get; init; }
+
+    /// <summary>Whether bought products return when the shop's customers tend to buy them again.</summary>
+    public bool AllowRepeats { get; init; }
+
+    /// <summary>Whether the scores of the sources add up, so that no source takes every place.</summary>
+    public bool Mix { get; init; }
 
     /// <summary>Whether products that the visitor has viewed are shown only if nothing else is left.</summary>
     public required bool ExcludeSeen { get; init; }

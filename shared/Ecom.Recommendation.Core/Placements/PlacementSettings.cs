@@ -1,5 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using Ecom.Algorithms.Recommendation;
+using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Products;
 
@@ -40,6 +42,19 @@ internal sealed record PlacementSettings
 
     /// <summary>Whether purchased products are excluded. The default is true.</summary>
     public bool ExcludeBought { get; init; } = true;
+
+    /// <summary>
+    /// Whether a purchased product returns despite <c>excludeBought</c> when your customers tend to buy it again after
+    /// that time. In a mix, buy-again then also supplies such products. The default is false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllowRepeats { get; init; }
+
+    /// <summary>
+    /// Whether the scores of the sources add up. The default is false, which uses them one after another.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Mix { get; init; }
 
     /// <summary>
     /// Whether products that the visitor viewed, wishlisted or once had in the cart are shown only if nothing else is
@@ -122,6 +137,8 @@ internal sealed record PlacementSettings
         Count = Count,
         Diversity = Diversity,
         ExcludeBought = ExcludeBought,
+        AllowRepeats = AllowRepeats,
+        Mix = Mix,
         ExcludeSeen = ExcludeSeen,
         Exploration = Exploration,
         Rotation = Rotation,

@@ -1,4 +1,6 @@
+using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;
@@ -43,6 +45,39 @@ internal readonly ref partial struct CandidateRetrieval
         {
             left -= left > 0 && including.TryAddOwn(hash, ListSource.BuyAgain, level, -negated, filter) ? 1 : 0;
         }
+    }
+
+    // The relevance of each product is the probability that it is bought again.
+    private void FromRepeats(ProductFilter? filter)
+    {
+        var (today, count) = (VisitorActivity.ToDay(Now), _request.Placement.AllowRepeats ? Activity.PurchaseCount : 0);
+        for (var at = 0; at < count; at++)
+        {
+            var (hash, past) = Activity.GetPurchase(at);
+            if (Content?.Find(hash) is { } product
+                && Intervals?.Rates.GetProbability(product, past, today) is { } probability and > 0
+                && TryAddOwn(hash, ListSource.BuyAgain, level: 0, probability, filter))
+            {
+                _candidates.Items[^1].Reason = ReasonKind.Bought;
+            }
+        }
+    }
+
+    // The newest purchase of any variant decides.
+    private bool MayReturn(Product group)
+    {
+        if (!_request.Placement.AllowRepeats || Intervals is null)
+        {
+            return false;
+        }
+
+        PastPurchase? newest = Activity.PurchaseCount == VisitorActivity.MaxPurchases ? new(0, 1, 1) : null;
+        foreach (var hash in group.MemberHashes)
+        {
+            newest = Activity.FindPurchase(hash) is { } past && !(past.LastDay < newest?.LastDay) ? past : newest;
+        }
+
+        return newest is { } last && Intervals.Rates.GetProbability(group, last, VisitorActivity.ToDay(Now)) > 0;
     }
 
     // The scores are negated, so that the best product sorts first.

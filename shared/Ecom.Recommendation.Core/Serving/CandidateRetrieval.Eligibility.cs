@@ -133,7 +133,7 @@ internal readonly ref partial struct CandidateRetrieval
         _request.OnPage?.Contains(group) is true ? Eligibility.ShownBefore
         : !_candidates.Mentioned.MayContain(group) ? Eligibility.Fits
         : IsIn(_request.Anchors, group) ? Eligibility.Anchor
-        : ExcludeBought && _state.HasBought(group) ? Eligibility.Bought
+        : ExcludeBought && _state.HasBought(group) && !MayReturn(group) ? Eligibility.Bought
         : _state.HasHidden(group) ? Eligibility.Hidden
         : _state.HasInCart(group) ? Eligibility.InCart
         : IsIn(_request.Exclude, group) ? Eligibility.Excluded

@@ -45,6 +45,12 @@ internal readonly ref partial struct CandidateRetrieval
         NoteMentioned();
     }
 
+    private CandidateRetrieval(CandidateRetrieval other, Candidates candidates)
+    {
+        this = other;
+        _candidates = candidates;
+    }
+
     /// <summary>The visitor's own list, empty if there is none.</summary>
     public CompactList List => _list;
 
@@ -81,42 +87,52 @@ internal readonly ref partial struct CandidateRetrieval
     public void FromLists(PopularLists popular, int enough, ProductFilter? filter)
     {
         var chain = _request.Placement.Chain;
-        for (var at = 0; at < chain.Count && _candidates.Count < enough; at++)
+        var mixed = _request.Placement.Mix ? _request.Placement.Sources.Count : 0;
+        if (mixed > 0)
         {
-            var level = chain.Count - at + 1;
-            switch (chain[at])
-            {
-                case ListSource.Personal when _request.CustomerId is not null:
-                    FromOwnList(ListSource.Personal, level, filter);
-                    break;
-                case ListSource.Session when _request.CustomerId is null:
-                    FromOwnList(ListSource.Session, level, filter);
-                    break;
-                case ListSource.Similar:
-                    FromSimilar(level, filter);
-                    break;
-                case ListSource.BoughtTogether:
-                    FromCoPurchases(level, filter);
-                    break;
-                case ListSource.Segment when Segment is not null:
-                    FromRanked(Segment.Products, ListSource.Segment, level, enough, filter);
-                    break;
-                case ListSource.RecentlyViewed:
-                    FromViewed(level, filter);
-                    break;
-                case ListSource.BuyAgain:
-                    FromDue(level, filter);
-                    break;
-                case ListSource.NewArrivals when Content is not null:
-                    FromRanked(Content.NewArrivals, ListSource.NewArrivals, level, enough, filter);
-                    break;
-                case ListSource.Trending:
-                    FromRanked(popular.Trending, ListSource.Trending, level, enough, filter);
-                    break;
-                case ListSource.Popular:
-                    FromRanked(popular.Popular, ListSource.Popular, level, enough, filter);
-                    break;
-            }
+            FromMix(popular, level: chain.Count + 1, enough, filter);
+        }
+
+        for (var at = mixed; at < chain.Count && _candidates.Count < enough; at++)
+        {
+            FromList(chain[at], popular, level: chain.Count - at + 1, enough, filter);
+        }
+    }
+
+    private void FromList(ListSource source, PopularLists popular, int level, int enough, ProductFilter? filter)
+    {
+        switch (source)
+        {
+            case ListSource.Personal when _request.CustomerId is not null:
+                FromOwnList(ListSource.Personal, level, filter);
+                break;
+            case ListSource.Session when _request.CustomerId is null:
+                FromOwnList(ListSource.Session, level, filter);
+                break;
+            case ListSource.Similar:
+                FromSimilar(level, filter);
+                break;
+            case ListSource.BoughtTogether:
+                FromCoPurchases(level, filter);
+                break;
+            case ListSource.Segment when Segment is not null:
+                FromRanked(Segment.Products, ListSource.Segment, level, enough, filter);
+                break;
+            case ListSource.RecentlyViewed:
+                FromViewed(level, filter);
+                break;
+            case ListSource.BuyAgain:
+                FromDue(level, filter);
+                break;
+            case ListSource.NewArrivals when Content is not null:
+                FromRanked(Content.NewArrivals, ListSource.NewArrivals, level, enough, filter);
+                break;
+            case ListSource.Trending:
+                FromRanked(popular.Trending, ListSource.Trending, level, enough, filter);
+                break;
+            case ListSource.Popular:
+                FromRanked(popular.Popular, ListSource.Popular, level, enough, filter);
+                break;
         }
     }
 

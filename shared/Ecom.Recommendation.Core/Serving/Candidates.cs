@@ -76,13 +76,14 @@ internal sealed class Candidates
     private int[] _places = [];
     private int[] _buffer = [];
     private int _stamp;
+    private Candidates? _part;
 
     public int Count { get; private set; }
 
     public Span<Candidate> Items => _items.AsSpan(0, Count);
 
     /// <summary>The products in the request and in the visitor's state. No other group can be excluded.</summary>
-    public HashFilter Mentioned { get; } = new();
+    public HashFilter Mentioned { get; private init; } = new();
 
     /// <summary>Returns the current thread's instance, cleared.</summary>
     /// <param name="products">The exclusive upper bound of product numbers.</param>
@@ -99,6 +100,15 @@ internal sealed class Candidates
         }
 
         return candidates;
+    }
+
+    /// <summary>Returns an empty collection for one source of the same request. The next call reuses it.</summary>
+    public Candidates BeginPart()
+    {
+        _part ??= new Candidates { Mentioned = Mentioned };
+        _part.Count = 0;
+        _part._stamp++;
+        return _part;
     }
 
     /// <summary>Returns space for indexes, which the next call overwrites.</summary>

@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Repurchase;
+using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Products;
@@ -29,7 +30,7 @@ internal sealed class StateEncoder(Catalogue catalogue)
         return new VisitorValue(
             history.Visitor,
             sequence,
-            VisitorActivity.Append(state, GetRecent(history), GetHabits(history), GetTerms(history)));
+            VisitorActivity.Append(state, GetRecent(history), GetHabits(history), GetTerms(history), GetPast(history)));
     }
 
     private RecentProduct[] GetRecent(VisitorHistory history)
@@ -57,6 +58,24 @@ internal sealed class StateEncoder(Catalogue catalogue)
         [
             .. isRepeated[true].Take(MaxHabits).OrderByDescending(one => one.Habit.Weight),
             .. isRepeated[false].Take(MaxSinglePurchases),
+        ];
+    }
+
+    // The newest order comes first, because a product that is missing from a full list counts as bought long ago.
+    private static (ulong Hash, PastPurchase Past)[] GetPast(VisitorHistory history)
+    {
+        var (purchases, newest) = (new PastPurchases(), 0);
+        foreach (var order in PastPurchases.ToOrders(history.Purchases))
+        {
+            purchases.Add(order);
+            newest = order.Key;
+        }
+
+        return
+        [
+            .. purchases.Products.Select(one => (Hash: IdHash.Compute(one.ProductId), one.Past))
+                .OrderByDescending(one => (one.Past.LastDay == newest, one.Past.Frequency, one.Hash))
+                .Take(VisitorActivity.MaxPurchases),
         ];
     }
 

@@ -5,17 +5,21 @@ using Ecom.Algorithms.Repurchase;
 namespace Ecom.Recommendation.Visitors;
 
 /// <summary>
-/// A visitor's recent products, buying habits and searches. They follow the <see cref="VisitorState"/> in the same
-/// Redis value, and are read in place.
+/// A visitor's recent products, buying habits, searches and purchases. They follow the <see cref="VisitorState"/> in
+/// the same Redis value, and are read in place.
 /// </summary>
 /// <remarks>
 /// An entry is a hash and 32 bits of data, spread over two words whose upper 16 bits are set. The value ends with the
-/// three counts (1 byte each). A release that knows only the state takes the words for hashes that sort after its own,
-/// and ignores the incomplete word at the end.
+/// four counts (1 byte each). A release that knows only the state takes the words for hashes that sort after its own,
+/// and ignores the incomplete word at the end. Earlier releases wrote no purchases, and only the last three counts.
 /// </remarks>
 internal readonly ref struct VisitorActivity
 {
-    private const int TrailerLength = 3;
+    /// <summary>The number of purchases that are stored.</summary>
+    public const int MaxPurchases = 200;
+
+    private const float FrequencySteps = (1 << 14) - 1;
+    private const int TrailerLength = 4;
     private const int EntryLength = 2 * sizeof(ulong);
     private const ulong Mark = 0xFFFFUL << 48;
 
@@ -24,11 +28,14 @@ internal readonly ref struct VisitorActivity
     /// <param name="value">The output of <see cref="Append"/>. Any other value has no activity.</param>
     public VisitorActivity(ReadOnlySpan<byte> value)
     {
-        if (value.Length % sizeof(ulong) == TrailerLength
-            && TrailerLength + (EntryLength * (value[^3] + value[^2] + value[^1])) is var length
+        var trailer = value.Length % sizeof(ulong);
+        var purchases = trailer == TrailerLength ? value[^4] : 0;
+        if (trailer is TrailerLength or TrailerLength - 1
+            && trailer + (EntryLength * (purchases + value[^3] + value[^2] + value[^1])) is var length
             && length <= value.Length)
         {
             (RecentCount, HabitCount, TermCount, Length) = (value[^3], value[^2], value[^1], length);
+            (PurchaseCount, IsComplete) = (purchases, trailer == TrailerLength);
             _words = MemoryMarshal.Cast<byte, ulong>(value[^length..]);
         }
     }
@@ -41,6 +48,11 @@ internal readonly ref struct VisitorActivity
     public int HabitCount { get; }
 
     public int TermCount { get; }
+
+    public int PurchaseCount { get; }
+
+    /// <summary>Whether it has all parts. A missing value, or one from an earlier release, must be rebuilt.</summary>
+    public bool IsComplete { get; }
 
     /// <summary>Returns one of the products that the visitor interacted with, newest first.</summary>
     public RecentProduct GetRecent(int at)
@@ -63,9 +75,37 @@ internal readonly ref struct VisitorActivity
         return new((uint)term, (ushort)data, (byte)(data >> 16), data >> 24 != 0);
     }
 
+    /// <summary>Returns one of the purchased products, in the order of their hashes.</summary>
+    public (ulong Hash, PastPurchase Past) GetPurchase(int at)
+    {
+        var (hash, data) = Read(RecentCount + HabitCount + TermCount + at);
+        return (hash, new((ushort)data, (int)(data >> 16) & PastPurchase.MaxTimes, (data >> 18) / FrequencySteps));
+    }
+
+    public PastPurchase? FindPurchase(ulong hash)
+    {
+        for (int low = 0, high = PurchaseCount - 1; low <= high;)
+        {
+            var middle = (low + high) / 2;
+            var found = GetPurchase(middle);
+            if (found.Hash == hash)
+            {
+                return found.Past;
+            }
+
+            (low, high) = found.Hash < hash ? (middle + 1, high) : (low, middle - 1);
+        }
+
+        return null;
+    }
+
     /// <summary>Adds at most 255 entries of each kind to an encoded <see cref="VisitorState"/>.</summary>
     public static byte[] Append(
-        byte[] state, RecentProduct[] recent, (ulong Hash, Habit Habit)[] habits, SearchTerm[] terms)
+        byte[] state,
+        RecentProduct[] recent,
+        (ulong Hash, Habit Habit)[] habits,
+        SearchTerm[] terms,
+        params (ulong Hash, PastPurchase Past)[] purchases)
     {
         (ulong Hash, int Data)[] entries =
         [
@@ -74,6 +114,9 @@ internal readonly ref struct VisitorActivity
                 (one.Hash, (ushort)one.Habit.LastDay | (one.Habit.Days << 16) | (one.Habit.Weight << 26))),
             .. terms.Select(one =>
                 ((ulong)one.Term, (ushort)one.Day | (one.Age << 16) | (one.IsCategory ? 1 << 24 : 0))),
+            .. from one in purchases.OrderBy(one => one.Hash)
+               let steps = (int)MathF.Ceiling(one.Past.Frequency * FrequencySteps)
+               select (one.Hash, (ushort)one.Past.LastDay | (one.Past.Times << 16) | (steps << 18)),
         ];
         var value = new byte[state.Length + (entries.Length * EntryLength) + TrailerLength];
         state.CopyTo(value, 0);
@@ -84,6 +127,7 @@ internal readonly ref struct VisitorActivity
             BinaryPrimitives.WriteUInt64LittleEndian(entry[sizeof(ulong)..], Mark | (hash >> 48 << 32) | (uint)data);
         }
 
+        value[^4] = checked((byte)purchases.Length);
         (value[^3], value[^2], value[^1]) = checked(((byte)recent.Length, (byte)habits.Length, (byte)terms.Length));
         return value;
     }

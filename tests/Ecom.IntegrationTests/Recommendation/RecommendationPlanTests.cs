@@ -130,7 +130,7 @@ public sealed class RecommendationPlanTests(Backends backends)
         await AssertCheapAsync<RolloutStore>(store => store.RequestListsAsync(default));
         await AssertCheapAsync<BasketStore>(store => store.ReadNewestAsync(default));
         await AssertCheapAsync<PopularityStore>(store => store.ReadPopularAsync(28, Page, default));
-        await AssertCheapAsync<PopularityStore>(store => store.ReadTrendingAsync(Page, default));
+        await AssertCheapAsync<PopularityStore>(store => store.ReadDemandAsync(28, default));
         var running = Assert.Single(await Get<ExperimentStore>().ReadRunningAsync(default));
         await AssertCheapAsync<ExposureStore>(store => store.CountAsync(running, now, default));
         await AssertCheapAsync<MetricStore>(store => store.SumSalesAsync(new() { From = now.AddHours(-2) }, default));
@@ -170,7 +170,7 @@ public sealed class RecommendationPlanTests(Backends backends)
             new VisitorUpdate(Entry())
             {
                 Interactions = [new ProductInteraction("c:c1", "p1", ProductAction.Bought, now)],
-                Days = [new ProductDay("p1", DateOnly.FromDateTime(now.UtcDateTime)) { Orders = 1 }],
+                Days = [new ProductDay("p1", DateOnly.FromDateTime(now.UtcDateTime)) { Orders = 1, Visitor = "c:1" }],
                 Carts = [new ViewedCart("c:c1", ["p2"], now)],
                 Basket = new Basket("new", "c:c1", DateOnly.FromDateTime(now.UtcDateTime), ["p1", "p2"]),
             },

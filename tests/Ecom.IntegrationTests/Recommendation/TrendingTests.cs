@@ -1,5 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Orders;
+using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -27,7 +28,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
         await AddDaysAsync(host, "falling", from: 7, to: 27, products: 1, viewsOfFirst: 800);
         await AddDaysAsync(host, "falling", from: 0, to: 6, products: 1, viewsOfFirst: 400 * growth);
 
-        var trending = await host.Service.Services.GetRequiredService<PopularityStore>().ReadTrendingAsync(50, default);
+        var trending = await ReadTrendingAsync(host);
 
         Assert.Equal(["rising 1", "rising 2"], trending.Select(item => item.ProductId));
     }
@@ -38,7 +39,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
         await using var host = await RecommendationHost.StartAsync(backends);
         await AddDaysAsync(host, "new", from: 0, to: 6, products: 5, viewsOfFirst: 500);
 
-        Assert.Empty(await host.Service.Services.GetRequiredService<PopularityStore>().ReadTrendingAsync(50, default));
+        Assert.Empty(await ReadTrendingAsync(host));
     }
 
     [Fact]
@@ -75,6 +76,10 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
             (await host.Service.Services.GetRequiredService<PopularityStore>().ReadPopularAsync(30, 9, default))
                 .Any(item => item.ProductId == "tea" && item.Score == 20 * orders));
     }
+
+    private static async Task<ListItem[]> ReadTrendingAsync(RecommendationHost host) =>
+        (await host.Service.Services.GetRequiredService<PopularityStore>().ReadDemandAsync(28, default))
+            .GetTrending(50);
 
     // The second product has half of the first one's views, the third a third.
     private static async Task AddDaysAsync(

@@ -120,7 +120,8 @@ public sealed class VariantTests(Backends backends) : IClassFixture<Backends>
         var popularity = host.Service.Services.GetRequiredService<PopularityStore>();
         var segments = await host.Service.Services.GetRequiredService<SegmentStore>().ReadPopularAsync(28, 9, default);
         Assert.Equal([new("tee", 61), new("belt", 60)], await popularity.ReadPopularAsync(28, 2, default));
-        Assert.Equal(["tee", "belt"], (await popularity.ReadTrendingAsync(9, default)).Select(one => one.ProductId));
+        var demand = await popularity.ReadDemandAsync(28, default);
+        Assert.Equal(["tee", "belt"], demand.GetTrending(9).Select(one => one.ProductId));
         Assert.Equal([new("belt", 60), new("tee", 60)], Assert.Single(segments).Items);
         Assert.Contains(new("tee-M", 1), await popularity.ReadSalesAsync(28, default));
     }

@@ -53,7 +53,7 @@ internal sealed class RunningShop : IAsyncDisposable
         ("profiling", "select r::text from refunds r"),
         ("profiling", "select customer_id || ' ' || views || ' ' || carts || ' ' || last_seen_at from customers"),
         ("recommendation", "select v::text from visitor_products v"),
-        ("recommendation", "select d::text from product_days d"),
+        ("recommendation", "select (product_id, day, orders, carts, views)::text from product_days"),
         ("recommendation", "select product_id || ' ' || version || ' ' || stock from products"),
         ("forecasting", "select l::text from order_lines l"),
         ("forecasting", "select product_id || ' ' || version || ' ' || told_stock from products"),

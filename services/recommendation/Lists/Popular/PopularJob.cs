@@ -17,10 +17,13 @@ internal sealed class PopularJob(
 {
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        var length = options.Value.ListLength * 2;
-        var popular = await popularity.ReadPopularAsync(options.Value.PopularDays, length, cancellation);
-        var trending = await popularity.ReadTrendingAsync(length, cancellation);
-        await lists.WritePopularAsync(popular, trending);
+        var (days, length) = (options.Value.PopularDays, options.Value.ListLength * 2);
+        var demand = await popularity.ReadDemandAsync(days, cancellation);
+        var popular = demand.GetPopular(days, length);
+
+        // A short list ends with the products that had no demand.
+        var rest = popular.Length < length ? await popularity.ReadPopularAsync(days, length, cancellation) : [];
+        await lists.WritePopularAsync([.. popular.UnionBy(rest, item => item.ProductId)], demand.GetTrending(length));
         await popularity.PruneAsync(cancellation);
     }
 }

@@ -1,4 +1,3 @@
-using Ecom.Algorithms.Recommendation;
 using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Products;
 using Microsoft.Extensions.Options;
@@ -12,6 +11,7 @@ namespace Ecom.Recommendation.Lists.Popular;
 internal sealed class PopularProducts(
     PopularityStore popularity,
     Catalogue catalogue,
+    PopularLists popular,
     IOptions<RecommendationOptions> options,
     ILogger<PopularProducts> logger)
     : PollingCache("product popularity", TimeSpan.FromMinutes(1), logger)
@@ -21,14 +21,8 @@ internal sealed class PopularProducts(
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var ranked = await popularity.ReadPopularAsync(options.Value.PopularDays, MaxProducts, cancellation);
-        var isPopular = Diversity.FindPopular([.. ranked.Select(item => item.Score)]);
-        foreach (var (at, item) in ranked.Index())
-        {
-            var product = catalogue.Intern(item.ProductId);
-            (product.IsPopular, product.Rank) = (isPopular[at], item.Score > 0 ? at : int.MaxValue);
-        }
+        popular.SetRanks(ranked);
 
-        catalogue.Ranked = [.. ranked.Where(item => item.Score > 0).Select(item => catalogue.Intern(item.ProductId))];
         var sales = (await popularity.ReadSalesAsync(options.Value.PopularDays, cancellation))
             .ToDictionary(item => item.ProductId, item => item.Score);
         foreach (var product in catalogue.Listed)

@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Ecom.Recommendation.Lists.Popular;
 
-/// <summary>Ranks product groups by the sums of their counts in the table <c>product_days</c>.</summary>
+/// <summary>Reads the demand for product groups from the table <c>product_days</c>.</summary>
 internal sealed class PopularityStore(NpgsqlDataSource database)
 {
     /// <summary>
@@ -11,17 +11,22 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
     /// </summary>
     public const int RetentionDays = 366;
 
-    // An order weighs more than a cart addition, which weighs more than a view.
-    private const string Weight = "20 * orders + 5 * carts + views";
+    private const string Weight = "@OrderWeight * orders + @CartWeight * carts + views";
 
-    // The daily counts, minus orders that were cancelled later.
+    // The visitors of each day. Cancelled orders may be the repeated ones, so only the larger number is subtracted.
     private const string Counted = """
-        counted as (
-            select product_id, day, orders, carts, views from product_days
-            union all
-            select product_id, coalesce(day, (recorded_at at time zone 'utc')::date), -1, 0, 0
+        cancelled as materialized (
+            select product_id, coalesce(day, (recorded_at at time zone 'utc')::date) as day, count(*) as cancellations
             from bought_orders cross join unnest(products) as product_id
             where cancelled
+            group by 1, 2
+        ),
+        counted as (
+            select product_id, (select max(day) from product_days) - day as age,
+                greatest(orders - greatest(repeat_orders, cancellations), 0) as orders,
+                carts - repeat_carts as carts, views - repeat_views as views
+            from product_days left join cancelled using (product_id, day)
+            where day > (select max(day) from product_days) - @days
         )
         """;
 
@@ -41,7 +46,6 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
             with {Counted}, totals as (
                 select product_id, sum({Weight}) as weight
                 from counted
-                where day > (select max(day) from product_days) - @days
                 group by product_id
             ),
             wanted as (
@@ -67,55 +71,45 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
             order by score desc, product_id
             """;
 
-        return await ReadAsync(Sql, new { days, count }, cancellation);
+        return await ReadAsync(Sql, new { days, count, Demand.OrderWeight, Demand.CartWeight }, cancellation);
     }
 
-    /// <summary>
-    /// Returns the products whose last seven days exceed the expectation from the previous three weeks by at least one
-    /// standard deviation of a Poisson count, highest first. The expectation is scaled by the shop's overall growth. If
-    /// the shop had no earlier demand, no product is trending.
-    /// </summary>
-    public async Task<IReadOnlyList<ListItem>> ReadTrendingAsync(int count, CancellationToken cancellation)
+    /// <summary>Returns the daily demand of the most wanted groups, for at least the given days.</summary>
+    public async Task<Demand> ReadDemandAsync(int days, CancellationToken cancellation)
     {
         const string Sql = $"""
-            with {Counted}, newest as (select max(day) as day from product_days),
-            totals as (
-                select product_id,
-                       coalesce(sum({Weight}) filter (where d.day > newest.day - 7), 0) as recent,
-                       coalesce(sum({Weight}) filter (where d.day <= newest.day - 7), 0) / 3.0 as before
-                from counted d
-                cross join newest
-                where d.day > newest.day - 28
+            with {Counted}, daily as (
+                select {Group} as product_id, age, sum(orders) as orders, sum(carts) as carts, sum(views) as views
+                from counted totals
+                group by 1, 2
+            ),
+            ranked as (
+                select product_id, array_agg(age) as ages, array_agg(({Weight})::float4) as weights,
+                    greatest(
+                        sum(orders) filter (where age < @WeekDays), sum(carts) filter (where age < @WeekDays),
+                        sum(views) filter (where age < @WeekDays), 0)::bigint as week_visitors
+                from daily
                 group by product_id
-            ),
-            grouped as materialized (
-                select {Group} as product_id, sum(recent) as recent, sum(before) as before
-                from totals
-                group by 1
-            ),
-            weeks as (
-                select * from grouped where not exists (select from products) or has_active_product(product_id)
-            ),
-            shop as (select sum(recent) / nullif(sum(before), 0) as growth from weeks),
-            expected as (select product_id, recent, before * growth as usual from weeks cross join shop)
-            select product_id, ((recent - usual) / sqrt(usual + 20))::float4 as score
-            from expected
-            where recent - usual >= sqrt(usual + 20)
-            order by score desc, product_id
-            limit @count
+                order by sum(({Weight})::float8 / (1 + age)) desc, product_id
+                offset 0
+            )
+            select * from ranked where not exists (select from products) or has_active_product(product_id)
+            limit @MaxGroups
             """;
-
-        return await ReadAsync(Sql, new { count }, cancellation);
+        days = Math.Max(days, Demand.TrendDays);
+        var groups = await database.QueryAsync<GroupDemand>(
+            Sql, new { days, Demand.OrderWeight, Demand.CartWeight, Demand.WeekDays, Demand.MaxGroups }, cancellation);
+        return new Demand([.. groups.OrderBy(group => group.ProductId, StringComparer.Ordinal)]);
     }
 
-    /// <summary>Returns the orders of each product or variant in the days up to the newest event.</summary>
+    /// <summary>Returns the buyers of each product or variant in the days up to the newest event.</summary>
     public Task<IReadOnlyList<ListItem>> ReadSalesAsync(int days, CancellationToken cancellation)
     {
         const string Sql = $"""
             with {Counted}
             select product_id, sum(orders)::float4 as score
             from counted
-            where day > (select max(day) from product_days) - @days and orders <> 0
+            where orders <> 0
             group by product_id
             """;
 

@@ -9,6 +9,9 @@ internal sealed class RepurchaseIntervals(Catalogue catalogue)
     // It has the hash of each variant, because that is what a habit names.
     private volatile Dictionary<ulong, double> _days = [];
 
+    /// <summary>The chances of a repeat, also for products without a regular interval.</summary>
+    public RepeatRates Rates { get; private set; } = new([], catalogue);
+
     /// <inheritdoc cref="RepurchaseCounts.GetTypicalDays"/>
     public double GetDays(ulong hash) => _days.GetValueOrDefault(hash);
 
@@ -22,6 +25,7 @@ internal sealed class RepurchaseIntervals(Catalogue catalogue)
             counts[purchases.Key].Add(new PurchaseSeries(purchases));
         }
 
+        Rates = new RepeatRates(buyers, catalogue);
         _days = counts.Select(one => (one.Key, Days: one.Value.GetTypicalDays())).Where(one => one.Days != 0)
             .SelectMany(one => one.Key.MemberHashes.ToArray(), (one, hash) => (Hash: hash, one.Days))
             .DistinctBy(one => one.Hash).ToDictionary();

@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Recommendation;
 using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Products;
 
@@ -9,12 +10,16 @@ namespace Ecom.Recommendation.Lists.Popular;
 internal sealed class PopularLists(Catalogue catalogue)
 {
     private volatile SegmentList?[] _segments = [];
+    private volatile Dictionary<int, float> _shares = [];
 
     /// <summary>The most popular products, best first.</summary>
     public RankedProduct[] Popular { get; private set; } = [];
 
     /// <summary>The products in higher demand than usual, best first.</summary>
     public RankedProduct[] Trending { get; private set; } = [];
+
+    /// <summary>Returns a product's demand relative to the most popular one, or 0 if it is not listed.</summary>
+    public float GetShare(Product product) => _shares.GetValueOrDefault(product.Group.Number);
 
     /// <summary>Returns a segment's popular products, or null if there are none or the number is 0.</summary>
     public SegmentList? FindSegment(byte number) => _segments is var all && number < all.Length ? all[number] : null;
@@ -27,6 +32,8 @@ internal sealed class PopularLists(Catalogue catalogue)
         if (popular.Count > 0)
         {
             (Popular, Trending) = (Ranked(popular), Ranked(trending));
+            _shares = Popular.Where(one => one.Score > 0).DistinctBy(one => one.Product)
+                .ToDictionary(one => one.Product.Number, one => one.Score / popular[0].Score);
         }
     }
 
@@ -40,6 +47,19 @@ internal sealed class PopularLists(Catalogue catalogue)
         }
 
         _segments = all;
+    }
+
+    /// <summary>Notes the rank of every group, and marks the most popular ones.</summary>
+    public void SetRanks(IReadOnlyList<ListItem> ranked)
+    {
+        var isPopular = Diversity.FindPopular([.. ranked.Select(item => item.Score)]);
+        foreach (var (at, item) in ranked.Index())
+        {
+            var product = catalogue.Intern(item.ProductId);
+            (product.IsPopular, product.Rank) = (isPopular[at], item.Score > 0 ? at : int.MaxValue);
+        }
+
+        catalogue.Ranked = [.. ranked.Where(item => item.Score > 0).Select(item => catalogue.Intern(item.ProductId))];
     }
 
     private RankedProduct[] Ranked(IReadOnlyList<ListItem> items) =>

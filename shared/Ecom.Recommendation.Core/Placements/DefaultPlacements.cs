@@ -1,0 +1,23 @@
+namespace Ecom.Recommendation.Placements;
+
+/// <summary>The settings of the built-in placements. They apply until a shop saves its own.</summary>
+internal static class DefaultPlacements
+{
+    public static IReadOnlyDictionary<string, PlacementSettings> All { get; } =
+        new Dictionary<string, PlacementSettings>
+        {
+            ["home"] = Mix("buy-again", "personal", "session") with { Diversity = 0.2 },
+            ["email"] = Mix("buy-again", "personal", "session") with { Diversity = 0.2 },
+            ["search-empty"] = Mix("session", "personal", "buy-again"),
+            ["product"] = Mix("similar", "bought-together", "personal", "session", "recently-viewed", "buy-again"),
+            ["also-bought"] = Mix("bought-together", "similar", "buy-again"),
+            ["cart"] = Mix("bought-together", "similar", "buy-again") with
+            {
+                Fallback = ["personal", "session", "segment", "popular"],
+            },
+            ["trending"] = new() { Sources = ["trending"], Fallback = ["segment", "popular"], ExcludeBought = false },
+        };
+
+    private static PlacementSettings Mix(params string[] sources) =>
+        new() { Sources = sources, Fallback = ["segment", "popular"], Mix = true, AllowRepeats = true };
+}

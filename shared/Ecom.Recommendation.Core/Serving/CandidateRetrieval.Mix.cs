@@ -1,0 +1,133 @@
+using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Placements;
+
+namespace Ecom.Recommendation.Serving;
+
+/// <content>Adds up the scores of a placement's sources, each relative to its best product.</content>
+internal readonly ref partial struct CandidateRetrieval
+{
+    // The weights were chosen by replaying the validation periods of two real shops. Results change little with them.
+    private const float PopularityWeight = 0.3f;
+
+    // Turns the evenly falling scores of viewed products into ones that fall by a quarter with each view.
+    private const float ViewSteepness = 20;
+
+    private const int LeadingComplements = 3;
+
+    // A product of the same category is a complement if it is in this share of the baskets, like the next volume.
+    private const float MinComplementShare = 0.2f;
+
+    private void FromMix(PopularLists popular, int level, int enough, ProductFilter? filter)
+    {
+        var (first, sources) = (_candidates.Count, _request.Placement.Sources);
+        for (var at = 0; at < sources.Count; at++)
+        {
+            var (source, part) = (sources[at], _candidates.BeginPart());
+            var retrieval = new CandidateRetrieval(this, part);
+            if (source != ListSource.BuyAgain || !_request.Placement.HasSeeds || !_request.Placement.AllowRepeats)
+            {
+                retrieval.FromList(source, popular, level: 0, enough, filter);
+            }
+
+            if (source == ListSource.BuyAgain)
+            {
+                retrieval.FromRepeats(filter);
+            }
+
+            Merge(part.Items, first, source);
+        }
+
+        var mixed = _candidates.Items[first..];
+        foreach (ref var item in mixed)
+        {
+            item.Relevance += PopularityWeight * MathF.Sqrt(popular.GetShare(item.Product));
+        }
+
+        if (sources[0] == ListSource.BoughtTogether)
+        {
+            LeadWithComplements(mixed);
+        }
+
+        var max = GetMaxRelevance(mixed);
+        foreach (ref var item in mixed)
+        {
+            item.Relevance = level + (0.999f * item.Relevance / max);
+        }
+    }
+
+    // The source that contributes most gives the reason.
+    private void Merge(ReadOnlySpan<Candidate> part, int first, ListSource source)
+    {
+        var (best, hasSeeds) = (GetMaxRelevance(part), _request.Placement.HasSeeds);
+        foreach (ref readonly var item in part)
+        {
+            var (place, share) = (_candidates.IndexOf(item.Product), Weigh(source, item.Relevance, best, hasSeeds));
+            if (place >= 0 && place < first)
+            {
+                continue;
+            }
+
+            ref var known = ref place < 0
+                ? ref _candidates.Add(item.Product, item.Facts)
+                : ref _candidates.Items[place];
+            var (sum, isFromModel) = (known.Relevance + share, known.IsFromModel || item.IsFromModel);
+            if (place < 0 || share > known.Strongest)
+            {
+                known = item with { Strongest = share };
+            }
+
+            (known.Relevance, known.IsFromModel) = (sum, isFromModel);
+        }
+    }
+
+    // The probability of a repeat counts as it is. Next to a product or a cart, it stays below their best partner.
+    private float Weigh(ListSource source, float relevance, float best, bool hasSeeds) => source switch
+    {
+        ListSource.BuyAgain when !hasSeeds => 6 * relevance,
+        ListSource.BuyAgain => MathF.Tanh((_request.Placement.Sources[0] == ListSource.Similar ? 2 : 3) * relevance),
+        ListSource.RecentlyViewed => 0.7f * MathF.Pow(relevance / best, ViewSteepness),
+        _ when source == _request.Placement.Sources[0] => relevance / best,
+        ListSource.Personal or ListSource.Session => (hasSeeds ? 0.4f : 1) * relevance / best,
+        _ => 0.5f * relevance / best,
+    };
+
+    // Moves the best complements ahead of everything else.
+    private void LeadWithComplements(Span<Candidate> items)
+    {
+        Span<int> categories = stackalloc int[_request.Seeds.Count];
+        for (var at = 0; at < categories.Length; at++)
+        {
+            categories[at] = Content?.Find(_request.Seeds[at])?.Facts.Category ?? 0;
+        }
+
+        var lead = GetMaxRelevance(items);
+        for (var count = 0; count < LeadingComplements && categories.ContainsAnyExcept(0); count++)
+        {
+            var best = -1;
+            for (var at = 0; at < items.Length; at++)
+            {
+                ref readonly var item = ref items[at];
+                var isSubstitute = item.Facts.Category != 0 && categories.Contains(item.Facts.Category)
+                    && item.Source != ListSource.BuyAgain && item.Together <= MinComplementShare * item.AnchorBaskets;
+                var isBetter = best < 0 || item.Relevance > items[best].Relevance;
+                best = !isSubstitute && item.Relevance <= lead && isBetter ? at : best;
+            }
+
+            if (best >= 0)
+            {
+                items[best].Relevance += lead;
+            }
+        }
+    }
+
+    private static float GetMaxRelevance(ReadOnlySpan<Candidate> items)
+    {
+        var max = 1e-9f;
+        foreach (ref readonly var item in items)
+        {
+            max = Math.Max(max, item.Relevance);
+        }
+
+        return max;
+    }
+}
