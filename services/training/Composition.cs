@@ -48,14 +48,15 @@ internal static class Composition
         builder.Services.AddSingleton<VersionWriter>();
         builder.Services.AddSingleton<RetrainingStore>();
         builder.Services.AddSingleton<TrainingProcess>();
-        builder.Services.AddSingleton<RunExecution>();
+        builder.Services.AddSingleton<RunExecution>().AddSingleton<PlacementSource>();
+        builder.AddServiceClient(PlacementSource.Service);
         builder.Services.AddHostedService<RunQueue>();
         foreach (var service in DataFeed.Services)
         {
             builder.AddServiceClient(service);
         }
 
-        builder.Services.AddHostedService<RetrainJob>();
+        builder.Services.AddHostedService<RetrainJob>().AddHostedService<FirstModelJob>();
         builder.Services.AddSingleton<DriftStore>().AddSingleton<ModelMonitor>().AddHostedService<MonitorJob>();
         builder.Services.AddHealthChecks().AddCheck(
             "lightgbm",

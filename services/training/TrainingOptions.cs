@@ -96,6 +96,9 @@ internal sealed class TrainingOptions
     /// </summary>
     public IReadOnlyDictionary<string, int> RetrainAtNewRows { get; init; } = new Dictionary<string, int>();
 
+    /// <summary>Whether the first recommendation model is trained once live events suffice. Default true.</summary>
+    public bool TrainFirstModel { get; init; } = true;
+
     /// <summary>The interval between checks for models to retrain. Default 5 minutes.</summary>
     [Range(typeof(TimeSpan), "00:00:00.050", "1.00:00:00")]
     [FormerName("RetrainCheck")]

@@ -48,6 +48,21 @@ public static class PlantedTastes
         return [.. lines];
     }
 
+    /// <summary>Lines of browsers that come once, and each view four consecutive products of forty.</summary>
+    public static string[] Visits(int browsers, DateTimeOffset start, TimeSpan pause) =>
+    [
+        .. from view in Enumerable.Range(0, 4 * browsers)
+           let browser = view / 4
+           select JsonSerializer.Serialize(new
+           {
+               anonymousId = $"b{start.Ticks}-{browser}",
+               productId = $"p{((7 * browser) + (view % 4)) % 40}",
+               kind = "ProductViewed",
+               weight = 1,
+               at = start + (view * pause),
+           }),
+    ];
+
     /// <summary>Joins lines into a response body.</summary>
     public static byte[] ToBody(IEnumerable<string> lines) => Encoding.UTF8.GetBytes(string.Join('\n', lines) + "\n");
 }

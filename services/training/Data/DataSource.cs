@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Ecom.Training.DataChecks;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Data;
@@ -11,7 +10,7 @@ namespace Ecom.Training.Data;
 /// <param name="http">A client with that service's address and this service's API key.</param>
 /// <param name="feed">The feed to read.</param>
 /// <param name="inspection">Checks the rows, if they are for training.</param>
-internal sealed class DataSource(HttpClient http, DataFeed feed, DataInspection? inspection = null)
+internal sealed class DataSource(HttpClient http, DataFeed feed, IDataInspection? inspection = null)
 {
     private const int Attempts = 3;
 

@@ -14,6 +14,9 @@ internal sealed record InteractionHistory
     /// <summary>The number of customers and anonymous visitors. Models do not need their identities.</summary>
     public required int Customers { get; init; }
 
+    /// <summary>The index of the first customer. Lower indexes are anonymous visitors.</summary>
+    public int FirstCustomer { get; init; }
+
     /// <summary>
     /// The product IDs in ascending order, indexed by the items of <see cref="Events"/>. Active products without
     /// interactions are included. Variants are represented by their parent.
@@ -106,6 +109,7 @@ internal sealed record InteractionHistory
         return new InteractionHistory
         {
             Customers = customerIds.Length,
+            FirstCustomer = customerIds.Count(id => id.StartsWith("a:", StringComparison.Ordinal)),
             Products = productIds,
             Kinds = kindIds,
             Events = sorted,

@@ -6,6 +6,7 @@ namespace Ecom.Training.DataChecks;
 
 /// <summary>Checks a feed while a trainer reads it, so that the data is read once.</summary>
 internal sealed class DataInspection(TrainingTask task, Action<IReadOnlyList<DataCheckResult>> report)
+    : IDataInspection
 {
     // A change that is this much older than the champion's data is the shop's normal state.
     private const int RecentDays = 14;

@@ -1,4 +1,5 @@
 using Ecom.Training.Data;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.DataChecks;
 

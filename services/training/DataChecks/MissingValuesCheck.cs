@@ -1,3 +1,5 @@
+using Ecom.Training.Tasks;
+
 namespace Ecom.Training.DataChecks;
 
 /// <summary>Fails if a field has recently lost nearly all of its values.</summary>

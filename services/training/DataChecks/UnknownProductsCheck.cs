@@ -1,3 +1,4 @@
+using Ecom.Training.Tasks;
 using static System.FormattableString;
 
 namespace Ecom.Training.DataChecks;

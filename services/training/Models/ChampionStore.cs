@@ -3,7 +3,6 @@ using Ecom.Contracts.Models;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Restores;
-using Ecom.Training.Runs;
 using Ecom.Training.Tasks;
 using Npgsql;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ecom.Algorithms.Evaluation;
+using Ecom.Recommendation.Replay;
 
 namespace Ecom.Training.Models;
 
@@ -17,6 +18,15 @@ internal sealed record GateInput
     /// <summary>The metric of each baseline, by trainer name.</summary>
     public required IReadOnlyDictionary<string, double> Baselines { get; init; }
 
+    /// <summary>The paired gain over each baseline, or null if a paired comparison was not possible.</summary>
+    public IReadOnlyDictionary<string, ConfidenceInterval>? BaselineGains { get; init; }
+
+    /// <summary>The number of visitors that were replayed, or null if there was no replay.</summary>
+    public int? Visitors { get; init; }
+
+    /// <summary>Half the width of the 95 % interval of <see cref="Challenger"/>, or 0 if unknown.</summary>
+    public double Margin { get; init; }
+
     /// <summary>The version that is champion now; null if there is none.</summary>
     public int? ChampionVersion { get; init; }
 
@@ -30,6 +40,9 @@ internal sealed record GateInput
 
     /// <summary>The champion's metric when it was trained, on the data of that time.</summary>
     public double? ChampionOriginal { get; init; }
+
+    /// <summary>The same as <see cref="Margin"/>, for <see cref="ChampionOriginal"/>.</summary>
+    public double OriginalMargin { get; init; }
 
     /// <summary>The metric of the best baseline when the champion was trained.</summary>
     public double? BaselineOriginal { get; init; }
@@ -50,6 +63,8 @@ internal sealed record GateInput
 
     /// <summary>The share of the champion's original metric that its configuration may lose on newer data.</summary>
     public double Tolerance { get; init; } = 1;
+
+    public bool HasTooFewVisitors => Visitors < ReplayRow.MinVisitors;
 }
 
 /// <summary>The promotion gate. A version must be no worse than the baselines and better than the champion.</summary>
@@ -59,7 +74,8 @@ internal sealed record GateInput
 /// fitted on this run's test set, and would win through leakage.
 /// </para>
 /// <para>
-/// A gain counts only if it is significant: its confidence interval must be above zero.
+/// A gain counts only if it is significant: its confidence interval must be above zero. Likewise, a loss
+/// counts only beyond chance. A sample that is too small cannot replace the champion with another configuration.
 /// </para>
 /// <para>
 /// The champion's own configuration on newer data passes without a gain, because champions would otherwise never be
@@ -71,6 +87,16 @@ internal static class Gate
 {
     public static GateResult Decide(GateInput one)
     {
+        var result = Compare(one);
+        return !one.HasTooFewVisitors ? result : result with
+        {
+            Reason = $"{result.Reason} The sample is too small to compare models: it has {one.Visitors} of the "
+                + $"{ReplayRow.MinVisitors} visitors that are needed.",
+        };
+    }
+
+    private static GateResult Compare(GateInput one)
+    {
         if (!double.IsFinite(one.Challenger))
         {
             return new(false, $"{one.Metric} is not a number.");
@@ -78,14 +104,15 @@ internal static class Gate
 
         foreach (var (baseline, value) in one.Baselines)
         {
-            if (one.Challenger < value)
+            if (one.Challenger < value && one.BaselineGains?[baseline] is not { High: >= 0 })
             {
                 return new(false, Text($"{one.Metric} {one.Challenger:F4} is below baseline {baseline} {value:F4}."));
             }
         }
 
+        var standing = one.Baselines.Values.Any(value => one.Challenger < value) ? "within chance of" : "no worse than";
         return one.ChampionVersion is { } version ? AgainstChampion(one, version) : new(true, Text(
-            $"{one.Metric} {one.Challenger:F4}, no worse than {BestBaseline(one)}; there was no champion."));
+            $"{one.Metric} {one.Challenger:F4}, {standing} {BestBaseline(one)}; there was no champion."));
     }
 
     private static GateResult AgainstChampion(GateInput one, int version)
@@ -105,7 +132,8 @@ internal static class Gate
         {
             var isHarder = one.HasDrifted
                 && one.Baselines.Values.Max(value => (double?)value) < one.BaselineOriginal * (1 - one.Tolerance);
-            return !isHarder && one.ChampionOriginal is { } then && one.Challenger < then * (1 - one.Tolerance)
+            var chance = double.Hypot(one.Margin, one.OriginalMargin * (1 - one.Tolerance));
+            return !isHarder && one.ChampionOriginal is { } then && one.Challenger + chance < then * (1 - one.Tolerance)
                 ? new(false, Text($"The recipe of champion {version} does much worse on newer data: ")
                     + Text($"{one.Metric} {one.Challenger:F4} where it had {then:F4}. ")
                     + "Look at the data, or promote by hand.")
@@ -115,7 +143,7 @@ internal static class Gate
 
         var gain = one.Challenger - champion;
         var isSignificant = one.Gain is not { Low: <= 0 };
-        return gain > 0 && gain >= one.MinimumGain && isSignificant
+        return gain > 0 && gain >= one.MinimumGain && isSignificant && !one.HasTooFewVisitors
             ? new(true, Text(
                 $"{one.Metric} {one.Challenger:F4} beats champion {version} with {champion:F4}; {BestBaseline(one)}."))
             : new(false, Text(

@@ -1,6 +1,5 @@
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Training.Monitoring;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Net.Http.Headers;
 
@@ -51,14 +50,14 @@ internal static class ModelEndpoints
         ModelStore registry, CancellationToken cancellation) => await registry.ListModelsAsync(cancellation);
 
     private static async Task<Results<Ok<ModelResponse>, ProblemHttpResult>> GetAsync(
-        string name, ModelStore registry, QualityStore quality, CancellationToken cancellation)
+        string name, ModelStore registry, CancellationToken cancellation)
     {
         if (await registry.FindModelAsync(name, cancellation) is not { } model)
         {
             return UnknownModel(name);
         }
 
-        var outcomes = await quality.ListOutcomesAsync(name, MaxMeasurements, cancellation);
+        var outcomes = await registry.ListOutcomesAsync(name, MaxMeasurements, cancellation);
         return TypedResults.Ok(new ModelResponse
         {
             Name = model.Name,

@@ -1,5 +1,6 @@
 using System.Text.Json;
-using Ecom.Training.Monitoring;
+using Ecom.Algorithms.Recommendation.Tuning;
+using Ecom.Recommendation.Replay;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Models;
@@ -84,6 +85,14 @@ internal sealed record VersionResponse
     /// <summary>The metrics of each baseline in the same run.</summary>
     public required IReadOnlyDictionary<string, IReadOnlyDictionary<string, double>> Baselines { get; init; }
 
+    /// <summary>
+    /// How each placement did on held-back visits and orders, beside plain baselines. Null if there was no replay.
+    /// </summary>
+    public ReplayReport? Replay { get; init; }
+
+    /// <summary>The methods of a blend, largest share first. Null for other trainers.</summary>
+    public IReadOnlyList<MemberResponse>? Members { get; init; }
+
     /// <summary>The version that was champion at the time.</summary>
     public int? ChampionVersion { get; init; }
 
@@ -122,6 +131,8 @@ internal sealed record VersionResponse
         Metric = row.Metric,
         Metrics = Read<Dictionary<string, double>>(row.Metrics),
         Baselines = Read<Dictionary<string, IReadOnlyDictionary<string, double>>>(row.Baselines),
+        Replay = row.Replay is null ? null : Read<ReplayReport>(row.Replay),
+        Members = TunedConfig.Read(row.Settled)?.Blend is { } blend ? MemberResponse.List(blend) : null,
         ChampionVersion = row.ChampionVersion,
         ChampionMetrics = row.ChampionMetrics is null ? null : Read<Dictionary<string, double>>(row.ChampionMetrics),
         PassedGate = row.PassedGate,
@@ -135,4 +146,20 @@ internal sealed record VersionResponse
     };
 
     private static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, JsonSerializerOptions.Web)!;
+}
+
+/// <summary>A method that is part of a blend.</summary>
+/// <param name="Method">The method's name, for example next-item.</param>
+/// <param name="Share">Its share of the blend's absolute weights, from 0 to 1.</param>
+/// <param name="IsNeural">Whether it is a neural network.</param>
+internal sealed record MemberResponse(string Method, double Share, bool IsNeural)
+{
+    public static MemberResponse[] List(TunedBlend blend) =>
+    [
+        .. from member in blend.Members.Zip(blend.Weights)
+           group (double)Math.Abs(member.Second) by member.First.Kind into method
+           let share = method.Sum() / blend.Weights.Sum(weight => (double)Math.Abs(weight))
+           orderby share descending
+           select new MemberResponse(method.Key, share, MethodConfig.Create(method.Key).IsNeural()),
+    ];
 }

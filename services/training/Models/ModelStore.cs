@@ -8,7 +8,7 @@ internal sealed class ModelStore(NpgsqlDataSource database)
 {
     private const string VersionColumns = """
         v.model, v.version, v.trainer, v.run_id, v.seed, v.options::text as options,
-        v.settled::text as settled, v.metric,
+        v.settled::text as settled, v.replay::text as replay, v.protocol, v.metric,
         v.metrics::text as metrics, v.baselines::text as baselines, v.champion_version,
         v.champion_metrics::text as champion_metrics, v.passed_gate, v.verdict, v.data_set::text as data_set,
         v.artefact_file, v.artefact_bytes, v.artefact_sha256, v.trained_at,
@@ -88,6 +88,21 @@ internal sealed class ModelStore(NpgsqlDataSource database)
             """;
 
         return await connection.QuerySingleOrDefaultAsync<VersionRow>(Sql, new { model, alias }, cancellation);
+    }
+
+    /// <summary>Returns the live measurements of a model, newest first.</summary>
+    public async Task<IReadOnlyList<OutcomesRow>> ListOutcomesAsync(
+        string model, int limit, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select model, version, from_at, to_at, sample_size, metrics::text as metrics
+            from outcomes
+            where model = @model
+            order by to_at desc
+            limit @limit
+            """;
+
+        return [.. await database.QueryAsync<OutcomesRow>(Sql, new { model, limit }, cancellation)];
     }
 
     /// <summary>The audit trail of a model, newest first.</summary>

@@ -28,6 +28,12 @@ internal sealed record VersionRow
 
     public required string Baselines { get; init; }
 
+    /// <summary>The results of each placement as JSON, or null if there was no replay.</summary>
+    public string? Replay { get; init; }
+
+    /// <summary>Identifies how the metrics were measured. Versions are comparable only if it is the same.</summary>
+    public string? Protocol { get; init; }
+
     public int? ChampionVersion { get; init; }
 
     public string? ChampionMetrics { get; init; }
@@ -101,4 +107,20 @@ internal enum ChampionChange
     NeverChampion,
     NoEarlierChampion,
     Damaged,
+}
+
+/// <summary>A row of <c>outcomes</c>.</summary>
+internal sealed record OutcomesRow
+{
+    public required string Model { get; init; }
+
+    public required int Version { get; init; }
+
+    public required DateTimeOffset FromAt { get; init; }
+
+    public required DateTimeOffset ToAt { get; init; }
+
+    public required int SampleSize { get; init; }
+
+    public required string Metrics { get; init; }
 }

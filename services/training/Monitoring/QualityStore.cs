@@ -111,21 +111,6 @@ internal sealed class QualityStore(
         return found;
     }
 
-    /// <summary>Returns the live measurements of a model, newest first.</summary>
-    public async Task<IReadOnlyList<OutcomesRow>> ListOutcomesAsync(
-        string model, int limit, CancellationToken cancellation)
-    {
-        const string Sql = """
-            select model, version, from_at, to_at, sample_size, metrics::text as metrics
-            from outcomes
-            where model = @model
-            order by to_at desc
-            limit @limit
-            """;
-
-        return [.. await database.QueryAsync<OutcomesRow>(Sql, new { model, limit }, cancellation)];
-    }
-
     private async Task<IReadOnlyList<Degradation>> FindDegradationsAsync(
         NpgsqlConnection connection, ModelOutcomesMeasured outcomes, CancellationToken cancellation)
     {
@@ -202,20 +187,4 @@ internal sealed class QualityStore(
         return rows.ToDictionary(
             row => row.Name, row => new PastQuality(row.Mean, row.Square - (row.Mean * row.Mean), row.Size));
     }
-}
-
-/// <summary>A row of <c>outcomes</c>.</summary>
-internal sealed record OutcomesRow
-{
-    public required string Model { get; init; }
-
-    public required int Version { get; init; }
-
-    public required DateTimeOffset FromAt { get; init; }
-
-    public required DateTimeOffset ToAt { get; init; }
-
-    public required int SampleSize { get; init; }
-
-    public required string Metrics { get; init; }
 }

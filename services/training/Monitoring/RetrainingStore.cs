@@ -32,6 +32,19 @@ internal sealed class RetrainingStore(
         return await database.QueryAsync<ServedModel>(Sql, null, cancellation);
     }
 
+    /// <summary>Returns whether a model has no champion and no open run, and when its last run was queued.</summary>
+    public async Task<(bool IsMissing, DateTime? TriedAt)> ReadFirstModelStateAsync(
+        string model, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select not exists (select from aliases where model = @model and alias = 'champion')
+                    and not exists (select from runs where model = @model and state in ('queued', 'running')),
+                (select max(queued_at) from runs where model = @model)
+            """;
+
+        return await database.QuerySingleAsync<(bool, DateTime?)>(Sql, new { model }, cancellation);
+    }
+
     /// <summary>
     /// Queues a run with the champion's configuration, if there is one, to start
     /// <see cref="TrainingOptions.RetrainPause"/> after the last run with the same reason. If that run is still queued,

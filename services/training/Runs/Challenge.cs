@@ -16,6 +16,10 @@ internal static class Challenge
         var measured = champion is not null && champion.Version == finished.Task.Champion?.Version
             ? result.Champion?[metric]
             : null;
+
+        // A figure from another kind of evaluation, or from other placements, says nothing about a fall.
+        var original = JsonSerializer.Deserialize<Dictionary<string, double>>(
+            champion is not null && champion.Protocol == result.Protocol ? champion.Metrics : "{}")!;
         return Gate.Decide(new GateInput
         {
             Metric = metric,
@@ -24,10 +28,11 @@ internal static class Challenge
             ChampionVersion = champion?.Version,
             Champion = measured,
             Gain = measured is null ? null : result.Gain,
-            ChampionOriginal = champion is not null
-                && JsonSerializer.Deserialize<Dictionary<string, double>>(champion.Metrics)!
-                    .TryGetValue(metric, out var then)
-                ? then : null,
+            BaselineGains = result.BaselineGains,
+            Visitors = result.Replay is null ? null : (int)result.Metrics["customers"],
+            Margin = GetMargin(result.Metrics, metric),
+            ChampionOriginal = original.TryGetValue(metric, out var then) ? then : null,
+            OriginalMargin = GetMargin(original, metric),
             BaselineOriginal = JsonSerializer
                 .Deserialize<Dictionary<string, Dictionary<string, double?>>>(champion?.Baselines ?? "{}")!
                 .Values.Max(baseline => baseline.GetValueOrDefault(metric)),
@@ -47,4 +52,10 @@ internal static class Challenge
     /// <summary>Parses the options that are stored with a run or a version.</summary>
     public static TrainerOptions ReadOptions(Trainer trainer, string json) =>
         trainer.ReadOptions(JsonSerializer.Deserialize<JsonElement>(json));
+
+    // An interval may be cut off at one end of the metric's range.
+    private static double GetMargin(IReadOnlyDictionary<string, double> metrics, string metric) =>
+        metrics.TryGetValue($"{metric}.low", out var low) && metrics.TryGetValue($"{metric}.high", out var high)
+            ? Math.Max(high - metrics[metric], metrics[metric] - low)
+            : 0;
 }

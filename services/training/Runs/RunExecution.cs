@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using Ecom.Training.DataChecks;
 using Ecom.Training.Models;
 using Ecom.Training.Products;
 using Ecom.Training.Tasks;
@@ -18,6 +17,7 @@ internal sealed partial class RunExecution(
     ModelStore registry,
     ArtefactFolder artefacts,
     CatalogueSource catalogue,
+    PlacementSource placements,
     VersionWriter registration,
     TrainingProcess process,
     IOptions<TrainingOptions> options,
@@ -94,7 +94,7 @@ internal sealed partial class RunExecution(
         using var any = CancellationTokenSource.CreateLinkedTokenSource(lost, stopping, limit.Token, cancelled.Token);
         try
         {
-            var task = await CreateTaskAsync(run, any.Token);
+            var task = await CreateTaskAsync(run, log, any.Token);
             var end = await MonitorAsync(run, task, log, cancelled, any.Token);
             return end.Result is { } result
                 ? await RegisterAsync(run, trainer, task, result, log, any.Token)
@@ -117,7 +117,7 @@ internal sealed partial class RunExecution(
     private static RunEnd Failure(LogTail log, string error) =>
         new(RunState.Failed, log.ToString()) { Error = error };
 
-    private async Task<TrainingTask> CreateTaskAsync(RunRow run, CancellationToken cancellation)
+    private async Task<TrainingTask> CreateTaskAsync(RunRow run, LogTail log, CancellationToken cancellation)
     {
         var champion = await registry.FindChampionAsync(run.Model, cancellation);
         return new TrainingTask
@@ -143,6 +143,9 @@ internal sealed partial class RunExecution(
             Catalogue = TrainerCatalogue.Find(run.Trainer) is RecommenderTrainer or RatingsTrainer
                 ? await catalogue.ListAsync(cancellation)
                 : [],
+            Placements = TrainerCatalogue.Find(run.Trainer) is RecommenderTrainer
+                ? await placements.ReadAsync(log, cancellation)
+                : null,
             MemoryLimitMegabytes = options.Value.MemoryLimit,
             Threads = options.Value.Threads,
             ArtefactFile = Path.Combine(artefacts.CreateWorkFolder(run.RunId, run.Attempt), "artefact"),

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Training.DataChecks;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Runs;

@@ -1,4 +1,4 @@
-using Ecom.Training.DataChecks;
+using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Runs;
 

@@ -3,7 +3,8 @@ using Ecom.Hosting.Http;
 using Ecom.Messaging;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
-using Ecom.Training.DataChecks;
+using Ecom.Training.Models;
+using Ecom.Training.Tasks;
 using Npgsql;
 
 namespace Ecom.Training.Runs;

@@ -98,6 +98,8 @@ internal sealed class VersionWriter(
             Metric = finished.Trainer.Metric,
             Metrics = ToJson(result.Metrics),
             Baselines = ToJson(result.Baselines),
+            Replay = result.Replay is null ? null : ToJson(result.Replay),
+            Protocol = result.Protocol,
             ChampionVersion = champion?.Version,
             ChampionMetrics = result.Champion is null ? null : ToJson(result.Champion),
             PassedGate = gate.Passed,
@@ -118,11 +120,12 @@ internal sealed class VersionWriter(
             insert into versions (
                 model, version, trainer, run_id, seed, options, settled, metric, metrics, baselines, champion_version,
                 champion_metrics, passed_gate, verdict, data_set, artefact_file, artefact_bytes, artefact_sha256,
-                trained_at)
+                trained_at, replay, protocol)
             values (
                 @Model, @Version, @Trainer, @RunId, @Seed, @Options::jsonb, @Settled::jsonb, @Metric,
                 @Metrics::jsonb, @Baselines::jsonb, @ChampionVersion, @ChampionMetrics::jsonb, @PassedGate, @Verdict,
-                @DataSet::jsonb, @ArtefactFile, @ArtefactBytes, @ArtefactSha256, @TrainedAt);
+                @DataSet::jsonb, @ArtefactFile, @ArtefactBytes, @ArtefactSha256, @TrainedAt, @Replay::jsonb,
+                @Protocol);
             insert into aliases (model, alias, version, set_at)
             values (@Model, 'challenger', @Version, @TrainedAt)
             on conflict (model, alias) do update set version = excluded.version, set_at = excluded.set_at

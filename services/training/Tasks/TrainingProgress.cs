@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Training.DataChecks;
 
 namespace Ecom.Training.Tasks;
 

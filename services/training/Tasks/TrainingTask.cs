@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
-using Ecom.Training.DataChecks;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Replay;
 using Ecom.Training.Products;
 
 namespace Ecom.Training.Tasks;
@@ -21,6 +22,9 @@ internal sealed record TrainingTask
 
     /// <summary>The catalogue, by product id; empty if none is known, or the trainer needs none.</summary>
     public IReadOnlyList<CatalogueProduct> Catalogue { get; init; } = [];
+
+    /// <summary>The shop's placements by name, or null for the default ones.</summary>
+    public IReadOnlyDictionary<string, PlacementSettings>? Placements { get; init; }
 
     /// <summary>Whether to train even if a data check fails.</summary>
     public bool IgnoreDataChecks { get; init; }
@@ -98,6 +102,15 @@ internal sealed record TrainingResult
     /// no paired comparison is possible.
     /// </summary>
     public ConfidenceInterval? Gain { get; init; }
+
+    /// <summary>The paired gain over each baseline, or null if no paired comparison is possible.</summary>
+    public IReadOnlyDictionary<string, ConfidenceInterval>? BaselineGains { get; init; }
+
+    /// <summary>The results of each placement, or null for a model that serves none.</summary>
+    public ReplayReport? Replay { get; init; }
+
+    /// <summary>Identifies how the metrics were measured. Versions are comparable only if it is the same.</summary>
+    public string? Protocol { get; init; }
 
     public required DataSet DataSet { get; init; }
 

@@ -15,6 +15,9 @@ internal sealed record TunedConfig
     /// <summary>The weight of each event kind, where a purchase is 1, or null if no weights were learnt.</summary>
     public IReadOnlyDictionary<string, double>? EventWeights { get; init; }
 
+    /// <summary>The age at which an event counts half in a blend, or null if age does not matter.</summary>
+    public double? HalfLifeDays { get; init; }
+
     /// <summary>Parses the settings that are stored with a version.</summary>
     /// <param name="json">The stored JSON, or null if there was no search.</param>
     public static TunedConfig? Read(string? json) =>

@@ -21,7 +21,8 @@ namespace Ecom.Algorithms.Recommendation;
 /// </remarks>
 public sealed class ContentSimilarity : IRecommender
 {
-    internal const string KindName = "content";
+    /// <summary>The name of the method.</summary>
+    public const string KindName = "content";
 
     private readonly string[] _itemIds;
 

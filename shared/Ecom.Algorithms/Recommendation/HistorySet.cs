@@ -31,10 +31,6 @@ public sealed class HistorySet
         return new HistorySet(interactions.Starts, interactions.Items, interactions.Weights, isOrdered: false);
     }
 
-    /// <summary>Histories without order from rows of distinct items with weights above 0.</summary>
-    internal static HistorySet FromRows(int[] starts, int[] items, float[] weights) =>
-        new(starts, items, weights, isOrdered: false);
-
     /// <summary>
     /// Creates chronological histories. A repeated item gets its newest position and the sum of its weights.
     /// </summary>

@@ -65,9 +65,8 @@ public static class RecommenderFormat
 
     internal static IRecommender ReadBody(string kind, BinaryReader reader, string[] itemIds) => kind switch
     {
-        // These three are built from baskets or other models, so they are not methods that can be tuned.
+        // These two are built from baskets or other models, so they are not methods that can be tuned.
         CoPurchase.KindName => CoPurchase.ReadBody(reader, itemIds),
-        BehaviourModel.KindName => BehaviourModel.ReadBody(reader, itemIds),
         Blend.KindName => Blend.ReadBody(reader, itemIds),
         _ => RecommenderMethods.Find(kind)?.Read(reader, itemIds)
             ?? throw new InvalidDataException($"No recommender is called '{kind}'."),

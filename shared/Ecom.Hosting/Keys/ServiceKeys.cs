@@ -30,7 +30,7 @@ internal static class ServiceKeys
             "POST /v1/held-orders/search",
         ],
         ["feature-store"] = [EventLog, "GET /v1/features/customer/*"],
-        ["training"] = [Catalogue, "GET /v1/history/*", "GET /v1/models"],
+        ["training"] = [Catalogue, "GET /v1/history/*", "GET /v1/models", "GET /v1/placements"],
         ["recommendation"] = [Catalogue, ModelFiles, "POST /v1/recipients", "GET /v1/recommendations"],
         ["forecasting"] = [],
         ["profiling"] =

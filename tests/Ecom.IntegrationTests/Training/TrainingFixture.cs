@@ -61,6 +61,7 @@ internal sealed class TrainingFixture : IAsyncDisposable
             // Long enough that a run is released rather than expired, even if the machine stalls for seconds.
             ["Training:LeaseDuration"] = "00:01:00",
             ["Training:Threads"] = "1",
+            ["Training:TrainFirstModel"] = "false",
         };
         foreach (var (key, value) in options)
         {

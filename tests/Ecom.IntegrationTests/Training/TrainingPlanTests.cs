@@ -59,7 +59,7 @@ public sealed class TrainingPlanTests(Backends backends)
         await AssertCheapAsync<RunStore>(runs => runs.ListAsync(null, "als", Many / 2, Page, default));
         await AssertCheapAsync<RunStore>(runs => runs.ListAsync(null, "popular", null, Page, default));
         await AssertCheapAsync<RunStore>(runs => runs.ListAsync("failed", "als", null, Page, default));
-        await AssertCheapAsync<QualityStore>(quality => quality.ListOutcomesAsync(Model, Page, default));
+        await AssertCheapAsync<ModelStore>(registry => registry.ListOutcomesAsync(Model, Page, default));
         await AssertCheapAsync<ModelStore>(registry => registry.ListPromotionsAsync(Model, default));
     }
 
@@ -67,6 +67,7 @@ public sealed class TrainingPlanTests(Backends backends)
     public async Task Polling_for_work_does_not_scan_the_runs()
     {
         await AssertCheapAsync<RetrainingStore>(retraining => retraining.ListServedAsync(default));
+        await AssertCheapAsync<RetrainingStore>(retraining => retraining.ReadFirstModelStateAsync(Model, default));
         await AssertCheapAsync<RunStore>(runs => runs.ListModelsWithWorkAsync(default));
         await AssertCheapAsync<RunStore>(runs => runs.ClaimAsync(Model, "test", default));
         await AssertCheapAsync<ModelStore>(registry => registry.FindChampionAsync(Model, default));

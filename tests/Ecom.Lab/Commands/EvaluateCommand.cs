@@ -179,11 +179,11 @@ internal static class EvaluateCommand
         private readonly Option<int> _threads = ThreadsOption();
         private readonly Option<int> _seed = SeedOption();
 
-        private readonly Option<int> _minutes = new("--minutes")
+        private readonly Option<int?> _minutes = new("--minutes")
         {
             Description = "Minutes for the search of settings, of two cores of the reference machine: it is a budget "
-                + "of work, so that the same search is made on any machine. A minute is 120 s of work.",
-            DefaultValueFactory = _ => 5,
+                + "of work, so that the same search is made on any machine. A minute is 120 s of work. It also "
+                + "allows 1,536 MiB for a method. Without it, the trainer's defaults apply: 60 s and 512 MiB.",
         };
 
         public Option<FileInfo?> Json { get; } = JsonOption();
@@ -216,12 +216,13 @@ internal static class EvaluateCommand
         public TuningOptions Read(ParseResult parsed)
         {
             var (threads, minutes) = (parsed.GetValue(_threads), parsed.GetValue(_minutes));
-            return threads is >= 1 and <= 1_024 && minutes is >= 1 and <= 1_440
+            return threads is >= 1 and <= 1_024 && minutes is null or (>= 1 and <= 1_440)
                 ? new TuningOptions
                 {
                     Threads = threads,
                     Seed = parsed.GetValue(_seed),
-                    Budget = TimeSpan.FromMinutes(2 * minutes),
+                    Budget = TimeSpan.FromSeconds((120 * minutes) ?? TuningOptions.DefaultSeconds),
+                    MaxBytes = (minutes is null ? TuningOptions.DefaultMegabytes : 1_536L) << 20,
                 }
                 : throw new SetupException("--threads must be 1 to 1,024 and --minutes 1 to 1,440.");
         }

@@ -78,7 +78,7 @@ internal static class RecommendEvaluation
         EvaluationResult Compared(string path, BehaviourData data)
         {
             var buys = Ranked(path, data.BuysOnly).Rows.Select(row => row with { Model = "buys only: " + row.Model });
-            var all = Ranked(path, data.AllKinds);
+            var all = Ranked(path, data.Weigh(data.LearnWeights(options, report, cancellation)));
             return all with { Rows = [.. buys, .. all.Rows] };
         }
     }

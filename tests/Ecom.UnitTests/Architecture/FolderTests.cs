@@ -18,6 +18,7 @@ public sealed class FolderTests
             "DataHealth", "Events", "Formats", "Imports", "Connectors", "Privacy", "Retention", "Operations",
             "Restores", "Scripts",
         ],
+        ["Training"] = ["Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring"],
         ["Profiling"] =
         [
             "Disputes", "Events", "Behaviour", "Conditions", "Replenishment", "Customers", "Clusters", "Segments",

@@ -27,7 +27,7 @@ public sealed class ContentListsTests
     [InlineData("for %", "")]
     public void A_search_finds_the_best_matches(string query, string expected)
     {
-        using var lists = Create(
+        var lists = Create(
             Product("a") with { Name = "Red dress" },
             Product("b") with { Name = "Luna", Category = "Women / Dresses" },
             Product("c") with { Name = "Red cap for men", Brand = "Acme" },
@@ -40,7 +40,7 @@ public sealed class ContentListsTests
     [Fact]
     public void Only_products_that_joined_the_range_recently_are_new()
     {
-        using var lists = Create(
+        var lists = Create(
         [
             Product("tee-S") with { GroupId = "tee" },
             Product("dated") with { AvailableFrom = _start.AddDays(-3) },

@@ -40,7 +40,7 @@ public sealed class FilterExpressionTests
         Assert.Null(Compile(text).Error);
         Assert.Equal(expected, Select(Compile(text)));
 
-        using var catalogue = new Catalogue();
+        var catalogue = new Catalogue();
         catalogue.Apply(_products);
         Assert.Equal(
             expected.Split(' ').Select(id => catalogue.Intern(id).Group).ToHashSet(),
@@ -81,7 +81,7 @@ public sealed class FilterExpressionTests
     [Fact]
     public void Matches_come_by_popularity_and_follow_the_page_and_the_catalogue()
     {
-        using var catalogue = new Catalogue();
+        var catalogue = new Catalogue();
         catalogue.Apply(_products);
         catalogue.Intern("shoe").Rank = 0;
         catalogue.Ranked = [catalogue.Intern("shoe")];
@@ -97,7 +97,7 @@ public sealed class FilterExpressionTests
     [Fact]
     public void Products_that_are_not_on_sale_crowd_out_no_match()
     {
-        using var catalogue = new Catalogue();
+        var catalogue = new Catalogue();
         var unreleased = _products[0] with { AvailableFrom = _now.AddDays(1) };
         catalogue.Apply(
             [_products[0], .. Enumerable.Range(0, 1_000).Select(at => unreleased with { ProductId = $"{at}" })]);

@@ -10,7 +10,7 @@ using Ecom.Recommendation.Visitors;
 
 namespace Ecom.UnitTests.Recommendation;
 
-public sealed class VariantTests : IDisposable
+public sealed class VariantTests
 {
     private static readonly DateTimeOffset _now = DateTimeOffset.UnixEpoch;
 
@@ -27,8 +27,6 @@ public sealed class VariantTests : IDisposable
 
     public VariantTests() => _catalogue.Apply(
         [.. "cap-red-L cap-red-M cap-tan-S tee-red-L tee-red-S tee-tan-M".Split(' ').Select(Variant)]);
-
-    public void Dispose() => _catalogue.Dispose();
 
     [Fact]
     public void The_size_of_a_purchase_beats_that_of_the_page_which_beats_colour_and_sales()
@@ -146,7 +144,7 @@ public sealed class VariantTests : IDisposable
     public void Any_sequence_of_regroupings_gives_the_same_catalogue_as_a_fresh_load()
     {
         var (random, newest) = (new Random(1), new Dictionary<string, CatalogueProduct>());
-        using var running = CreateCatalogue();
+        var running = CreateCatalogue();
         for (var step = 0; step < 2_000; step++)
         {
             // These include chains, cycles, and parents that are never sent.
@@ -154,7 +152,7 @@ public sealed class VariantTests : IDisposable
                 Item($"p{random.Next(12)}", random.Next(5) == 0 ? null : $"p{random.Next(15)}"))];
             Array.ForEach(batch, product => newest[product.ProductId] = product);
             running.Apply(batch);
-            using var fresh = CreateCatalogue();
+            var fresh = CreateCatalogue();
             fresh.Apply([.. newest.Values]);
 
             Assert.Equal(Describe(fresh), Describe(running));

@@ -19,22 +19,6 @@ public sealed class EventWeightTests
         Assert.True(weights["view"] < weights["cart"], $"view {weights["view"]}, cart {weights["cart"]}");
     }
 
-    [Fact]
-    public async Task Viewed_products_are_still_recommended_and_only_purchases_are_predicted()
-    {
-        // Everybody views the same product and then buys it. Nobody buys anything else twice.
-        var lines = Enumerable.Range(0, 60).SelectMany(customer => new[]
-        {
-            Line(customer, $"p{customer % 5}", "ProductBought", 5, 0), Line(customer, "late", "ProductViewed", 1, 1),
-            Line(customer, customer % 3 == 0 ? "late" : $"q{customer}", "ProductBought", 5, 50 + customer),
-        });
-
-        var (result, _) = await InProcessTraining.RunAsync(
-            "popularity", StubDataSource.With(PlantedTastes.ToBody(lines)), new { testShare = 0.3 });
-
-        Assert.True(result.Metrics["hitRate@10"] > 0.2, $"{result.Metrics["hitRate@10"]}");
-    }
-
     private static object Small(string trainer) => trainer == "als"
         ? new { factors = 8, iterations = 5 }
         : new { searchSeconds = 1 };

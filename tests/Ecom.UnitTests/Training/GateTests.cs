@@ -1,5 +1,7 @@
 using Ecom.Algorithms.Evaluation;
+using Ecom.Recommendation.Replay;
 using Ecom.Training.Models;
+using Ecom.Training.Trainers.Recommenders;
 
 namespace Ecom.UnitTests.Training;
 
@@ -83,6 +85,69 @@ public sealed class GateTests
 
     [Fact]
     public void Not_a_number_never_passes() => AssertFails(_first with { Challenger = double.NaN }, "not a number");
+
+    [Theory]
+    [InlineData(ReplayRow.MinVisitors, 0.1)]
+    [InlineData(ReplayRow.MinVisitors, 0.5)]
+    [InlineData(300, 0.3)]
+    public void An_equally_good_model_is_promoted_in_at_most_one_run_of_forty(int visitors, double hitRate)
+    {
+        const int Runs = 10_000;
+        const double Stated = 0.025;
+        var random = new Random(1);
+
+        var promoted = Enumerable.Range(0, Runs).Count(_ =>
+        {
+            // Some visitors are easier for both models.
+            double[] chances = [.. Enumerable.Range(0, visitors).Select(_ => 2 * hitRate * random.NextDouble())];
+            var (own, champion) = (Array.ConvertAll(chances, DrawNdcg), Array.ConvertAll(chances, DrawNdcg));
+            return Gate.Decide(_second with
+            {
+                Challenger = own.Average(),
+                Champion = champion.Average(),
+                Baselines = new Dictionary<string, double>(),
+                Gain = SampleMean.EstimateGain(own, champion),
+                Visitors = visitors,
+            }).Passed;
+        });
+
+        var simulationError = 3 * Math.Sqrt(Stated * (1 - Stated) / Runs);
+        Assert.InRange((double)promoted / Runs, Stated / 5, Stated + simulationError);
+
+        double DrawNdcg(double chance) => random.NextDouble() < chance ? 1 / Math.Log2(random.Next(2, 12)) : 0;
+    }
+
+    [Fact]
+    public void A_sample_that_is_too_small_is_reported_and_cannot_replace_the_champion()
+    {
+        var first = Gate.Decide(_first with { Visitors = 19 });
+
+        Assert.True(first.Passed);
+        Assert.Contains("too small to compare models: it has 19 of", first.Reason, StringComparison.Ordinal);
+        Assert.True(Gate.Decide(_second with { Visitors = 19, SameConfig = true }).Passed);
+        AssertFails(_second with { Visitors = 19, Gain = new(0.05, 0.01, 0.09) }, "too small");
+    }
+
+    [Theory]
+    [InlineData(0.01, true)]
+    [InlineData(-0.005, false)]
+    public void A_loss_against_a_baseline_counts_only_beyond_chance(double high, bool passes)
+    {
+        var gains = new Dictionary<string, ConfidenceInterval> { ["popularity"] = new(-0.01, -0.03, high) };
+
+        Assert.Equal(passes, Gate.Decide(_first with { Challenger = 0.09, BaselineGains = gains }).Passed);
+    }
+
+    [Theory]
+    [InlineData(0.05, 0, true)]
+    [InlineData(0, 0.06, true)]
+    [InlineData(0.02, 0.02, false)]
+    public void A_fall_counts_only_beyond_chance(double margin, double originalMargin, bool passes)
+    {
+        var refit = _second with { SameConfig = true, ChampionOriginal = 0.3, Tolerance = 0.2 };
+
+        Assert.Equal(passes, Gate.Decide(refit with { Margin = margin, OriginalMargin = originalMargin }).Passed);
+    }
 
     private static void AssertFails(GateInput one, string because)
     {

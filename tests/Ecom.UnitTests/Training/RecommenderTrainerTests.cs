@@ -63,6 +63,31 @@ public sealed class RecommenderTrainerTests
     }
 
     [Fact]
+    public async Task Browsers_that_come_once_tune_the_blend_and_show_its_gain()
+    {
+        var visits = PlantedTastes.Visits(500, PlantedTastes.Start, TimeSpan.FromMinutes(1));
+        var champion = new ChampionConfig { Version = 1, Trainer = "item-knn", Options = default };
+
+        var (result, _) = await InProcessTraining.RunAsync(
+            "blend", StubDataSource.With(PlantedTastes.ToBody(visits)), Small("blend"), champion);
+
+        Assert.Equal(300, result.Metrics["customers"]);
+        Assert.True(result.Gain!.Value.Low > 0, $"{result.Gain}");
+        Assert.Contains(result.Settled!.Blend!.Single, tried => tried.Config.Kind == "next-item");
+    }
+
+    [Fact]
+    public async Task A_burst_of_events_from_one_visitor_does_not_change_the_model()
+    {
+        var burst = Enumerable.Repeat(Line("c1", "p30", PlantedTastes.Start), 120).ToArray();
+
+        Assert.Equal(await FitAsync(burst[..1]), await FitAsync(burst));
+
+        static async Task<byte[]> FitAsync(string[] more) => (await InProcessTraining.RunAsync(
+            "item-knn", StubDataSource.With(PlantedTastes.ToBody([.. PlantedTastes.Lines(), .. more])))).Artefact;
+    }
+
+    [Fact]
     public async Task Another_seed_gives_other_vectors()
     {
         var (_, first) = await InProcessTraining.RunAsync(

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Algorithms.Recommendation.Tuning;
+using Ecom.Recommendation.Replay;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers.Recommenders;
@@ -20,9 +21,9 @@ internal sealed class BlendTrainer : RecommenderTrainer
     public const string TrainerName = "blend";
 
     private const double TimeLimitFactor = 10;
+    private const float UntunedRecency = 0.9f;
 
-    // Events that do not predict later purchases still show what a visitor looks at next, so no kind is dropped.
-    private const double MinEventWeight = 0.03;
+    private static readonly double?[] _halfLifeDays = [null, 120, 30];
 
     public override string Name => TrainerName;
 
@@ -43,26 +44,28 @@ internal sealed class BlendTrainer : RecommenderTrainer
         CancellationToken cancellation)
     {
         var own = (BlendOptions)options;
-        var split = SplitValidation(data, own.ValidationShare);
-        if (split.IsEmpty)
+        var split = new ValidationSplit(data, own.ValidationShare, own.Seed);
+        var weighting = new TunedConfig
         {
-            throw new TrainingException(
-                "Nothing to choose settings on: in the newest part no customer with a history chose a new product. "
-                + "Import a longer history, or set validationShare so that the cut lies between events.");
+            EventWeights = LearntWeights.Learn(split, threads, report, cancellation) ?? LearntWeights.GetDefaults(data),
+        };
+        if (split.IsTooSmall)
+        {
+            report($"too few visitors to choose settings on ({split.Visitors} of {ReplayRow.MinVisitors}), "
+                + "so the blend has fixed members");
+            return own with { Settled = weighting with { Blend = CreateUntuned(data) } };
         }
 
-        var weights = LearntWeights.Learn(split, own, threads, report, cancellation)
-            ?.ToDictionary(pair => pair.Key, pair => Math.Max(pair.Value, MinEventWeight));
+        report($"choosing settings on the steps of {split.Visitors} visitors");
+        weighting = _halfLifeDays.Select(days => weighting with { HalfLifeDays = days })
+            .MaxBy(trial => split.RunTrial(trial, threads, cancellation))!;
+
         // On a machine ten times slower than predicted, finishing in time matters more than a reproducible model.
         var started = TimeProvider.System.GetTimestamp();
         var limit = TimeLimitFactor * TimeSpan.FromSeconds(own.SearchSeconds);
-        var known = split.Known.With(weights).ToTrainingSet();
         var tuned = RecommenderTuning.Tune(
-            known,
-            ValidationSet.Create(known, split.Targets, split.Excluded) with
-            {
-                NextSteps = NextSteps.Sample(data.With(weights), split.Cut, own.Seed),
-            },
+            split.CreateTrainingSet(weighting),
+            split.CreateCases(weighting.EventWeights),
             ToTuning(own) with
             {
                 Threads = threads,
@@ -70,7 +73,7 @@ internal sealed class BlendTrainer : RecommenderTrainer
             },
             report,
             cancellation);
-        return own with { Settled = new TunedConfig { Blend = tuned, EventWeights = weights } };
+        return own with { Settled = weighting with { Blend = tuned } };
     }
 
     protected override IRecommender Fit(
@@ -80,7 +83,22 @@ internal sealed class BlendTrainer : RecommenderTrainer
         var tuned = own.Settled?.Blend
             ?? throw new InvalidOperationException("A blend must be tuned before it is fitted.");
         Libtorch.LoadFor(tuned.Members, data.OnStage);
-        return tuned.Fit(data.ToTrainingSet(), threads, own.Seed, cancellation);
+        return tuned.Fit(data.Decay(own.Settled.HalfLifeDays).ToTrainingSet(), threads, own.Seed, cancellation);
+    }
+
+    private static TunedBlend CreateUntuned(RecommenderData data)
+    {
+        (string Method, float Weight)[] members = data.Attributes is null
+            ? [(ItemNeighbours.KindName, 1)]
+            : [(ItemNeighbours.KindName, 1), (ContentSimilarity.KindName, 0.25f)];
+        return new TunedBlend
+        {
+            Members = [.. members.Select(member => MethodConfig.Create(member.Method))],
+            Weights = [.. members.Select(member => member.Weight)],
+            Recency = UntunedRecency,
+            Ndcg = 0,
+            Single = [],
+        };
     }
 
     private static TuningOptions ToTuning(BlendOptions options) => new()

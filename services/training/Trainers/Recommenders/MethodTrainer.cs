@@ -40,8 +40,7 @@ internal sealed class MethodTrainer<TOptions>(string name) : RecommenderTrainer
         Action<string> report,
         CancellationToken cancellation) =>
         LearnsEventWeights
-        && SplitValidation(data, ValidationShare) is { IsEmpty: false } split
-        && LearntWeights.Learn(split, options, threads, report, cancellation) is { } weights
+        && LearntWeights.Learn(new(data, ValidationShare, options.Seed), threads, report, cancellation) is { } weights
             ? options with { Settled = new TunedConfig { EventWeights = weights } }
             : options;
 

@@ -22,7 +22,7 @@ internal sealed class PopularityTrainer : RecommenderTrainer
     {
         if (((PopularityOptions)options).HalfLifeDays is not { } halfLife)
         {
-            return Popularity.Fit(data.Matrix, data.Products);
+            return Popularity.Fit(data.Weigh(one => one.Weight), data.Products);
         }
 
         var newest = data.Events[^1].At;

@@ -8,10 +8,10 @@ namespace Ecom.Training.Trainers.Recommenders;
 /// <summary>The data that a recommender is fitted on.</summary>
 internal sealed record RecommenderData
 {
-    /// <summary>Customers × products.</summary>
-    public required Interactions Matrix { get; init; }
+    // Old events keep some weight, because they may be all that is known about a product.
+    private const double MinDecay = 0.05;
 
-    /// <summary>The same interactions with their times, in ascending order.</summary>
+    /// <summary>The interactions, oldest first.</summary>
     public required IReadOnlyList<TimedInteraction> Events { get; init; }
 
     /// <summary>Number of customers.</summary>
@@ -31,7 +31,6 @@ internal sealed record RecommenderData
 
     public static RecommenderData From(InteractionHistory history) => new()
     {
-        Matrix = ToMatrix(history.Events, history.Customers, history.Products.Count, one => one.Weight),
         Events = history.Events,
         Customers = history.Customers,
         Products = history.Products,
@@ -52,9 +51,17 @@ internal sealed record RecommenderData
             _ = one.Weight > 0 ? disliked.Remove((one.User, one.Item)) : disliked.Add((one.User, one.Item));
         }
 
-        return Events.All(one => one.Weight > 0) ? this : WithEvents(
-            [.. Events.Where(one => one.Weight > 0 && !disliked.Contains((one.User, one.Item)))]);
+        return this with
+        {
+            Events = [.. Events.Where(one => one.Weight > 0 && !disliked.Contains((one.User, one.Item)))],
+        };
     }
+
+    public RecommenderData Before(DateTimeOffset cut) =>
+        this with { Events = [.. Events.TakeWhile(one => one.At < cut)] };
+
+    /// <summary>Returns the time at which the newest share of the events begins.</summary>
+    public DateTimeOffset FindCut(double share) => Events[(int)(Events.Count * (1 - share))].At;
 
     /// <summary>Returns the data reweighted by event kind. Null retains the feature store's weights.</summary>
     /// <remarks>
@@ -76,37 +83,59 @@ internal sealed record RecommenderData
         [
             .. Events.Select(one => one with { Weight = one.Weight * factors[one.Kind] }).Where(one => one.Weight > 0),
         ];
-        return WithEvents(events);
+        return this with { Events = events };
     }
 
-    /// <summary>The same customers and products with other events.</summary>
-    public RecommenderData WithEvents(TimedInteraction[] events) => this with
+    /// <summary>Returns the data with less weight on older events. The mean factor is 1.</summary>
+    public RecommenderData Decay(double? halfLifeDays)
     {
-        Events = events,
-        Matrix = ToMatrix(events, Customers, Products.Count, one => one.Weight),
-    };
+        if (halfLifeDays is not { } halfLife || Events.Count == 0)
+        {
+            return this;
+        }
 
-    /// <summary>Sums the events into a matrix, using the given weight function.</summary>
-    public Interactions Weigh(Func<TimedInteraction, float> weight) =>
-        ToMatrix(Events, Customers, Products.Count, weight);
+        double GetFactor(TimedInteraction one) =>
+            Math.Max(MinDecay, Math.Pow(2, -(Events[^1].At - one.At).TotalDays / halfLife));
+        var mean = Events.Average(GetFactor);
+        return this with
+        {
+            Events = [.. Events.Select(one => one with { Weight = (float)(one.Weight * GetFactor(one) / mean) })],
+        };
+    }
+
+    /// <summary>Sums the events into a customers × products matrix, using the given weight function.</summary>
+    public Interactions Weigh(Func<TimedInteraction, float> weight) => Interactions.Create(
+        Customers,
+        Products.Count,
+        Events.Select(one => one.User).ToArray(),
+        Events.Select(one => one.Item).ToArray(),
+        Events.Select(weight).ToArray());
+
+    public DataShape MeasureShape() => DataShape.Measure(Weigh(one => one.Weight));
 
     /// <summary>Returns a training set with the histories in time order.</summary>
-    public TrainingSet ToTrainingSet() => new(
-        Matrix,
-        HistorySet.InOrder(Customers, [.. Events.Select(one => (one.User, one.Item, one.Weight))]),
-        Products)
+    /// <remarks>
+    /// As in serving, a product has the time of a visitor's newest event with it and the weight of the strongest, so
+    /// repeating an event adds nothing. Simultaneous events are shuffled, or models would learn the order of their ids.
+    /// </remarks>
+    public TrainingSet ToTrainingSet()
     {
-        Attributes = Attributes,
-        Networks = Libtorch.CreateTrainer(OnStage, isOptional: true),
-    };
-
-    /// <summary>Sums events into a customers × products matrix.</summary>
-    public static Interactions ToMatrix(
-        IReadOnlyList<TimedInteraction> events, int customers, int products, Func<TimedInteraction, float> weight) =>
-        Interactions.Create(
-            customers,
-            products,
-            events.Select(one => one.User).ToArray(),
-            events.Select(one => one.Item).ToArray(),
-            events.Select(weight).ToArray());
+        var strongest = Events.AggregateBy(
+            one => (one.User, one.Item),
+            default(TimedInteraction),
+            (earlier, one) => one with { Weight = Math.Max(earlier.Weight, one.Weight) });
+        var random = new Random(0);
+        var distinct = this with
+        {
+            Events = [.. strongest.Select(pair => pair.Value).OrderBy(one => (one.At.UtcTicks, random.Next()))],
+        };
+        return new TrainingSet(
+            distinct.Weigh(one => one.Weight),
+            HistorySet.InOrder(Customers, [.. distinct.Events.Select(one => (one.User, one.Item, one.Weight))]),
+            Products)
+        {
+            Attributes = Attributes,
+            Networks = Libtorch.CreateTrainer(OnStage, isOptional: true),
+        };
+    }
 }

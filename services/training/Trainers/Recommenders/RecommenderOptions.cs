@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using Ecom.Algorithms.Recommendation;
+using Ecom.Algorithms.Recommendation.Tuning;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers.Recommenders;
@@ -169,7 +170,7 @@ internal sealed record BlendOptions : RecommenderOptions
     /// takes ten times as long. Default 60.
     /// </summary>
     [Range(1, 86_400)]
-    public int SearchSeconds { get; init; } = 60;
+    public int SearchSeconds { get; init; } = TuningOptions.DefaultSeconds;
 
     /// <summary>The newest share of the training set, which is used to choose settings. Default 0.15.</summary>
     [Range(0.01, 0.5)]
@@ -177,5 +178,5 @@ internal sealed record BlendOptions : RecommenderOptions
 
     /// <summary>The memory limit per method in MiB. Methods that need more are skipped. Default 512.</summary>
     [Range(16, 1_000_000)]
-    public int MostMegabytes { get; init; } = 512;
+    public int MostMegabytes { get; init; } = TuningOptions.DefaultMegabytes;
 }

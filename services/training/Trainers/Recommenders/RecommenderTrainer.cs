@@ -1,26 +1,22 @@
 using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
+using Ecom.Algorithms.Recommendation.Tuning;
 using Ecom.Training.Data;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers.Recommenders;
 
 /// <summary>
-/// The base class of trainers for the model "recommendation". They split by time, rank all products and refit on all
-/// data.
+/// The base class of trainers for the model "recommendation". They split by time, replay the newest part and refit
+/// on all data.
 /// </summary>
 /// <remarks>
-/// The test set is the newest share of the interactions. For each customer with a history, all products except
-/// purchased ones are ranked, and new purchases in the test set are relevant (see <see cref="DataSplit"/>). The
-/// interval is a bootstrap over customers.
+/// The model, its baselines and the champion's configuration serve the same held-back steps through the shop's
+/// placements, and are compared visitor by visitor.
 /// </remarks>
 internal abstract class RecommenderTrainer : Trainer
 {
-    private const int TopK = 10;
-    private const int Resamples = 1_000;
-    private const double Level = 0.95;
-
     // An unmeasured estimate that covers the lists, sorted copies, pair sets and matrices of both splits.
     private const long BytesPerEvent = 300;
 
@@ -60,9 +56,20 @@ internal abstract class RecommenderTrainer : Trainer
         Action<string> report,
         CancellationToken cancellation) => options;
 
-    /// <summary>Splits off the newest share of the training set for validation.</summary>
-    protected static DataSplit SplitValidation(RecommenderData data, double share) =>
-        DataSplit.At(data, data.Events[(int)(data.Events.Count * (1 - share))].At);
+    /// <summary>Tunes and fits a model with the default options on the events before a time, as a run does.</summary>
+    /// <exception cref="TrainingException">There are no such events.</exception>
+    public (IRecommender Model, IReadOnlyDictionary<string, double>? EventWeights) FitBefore(
+        InteractionHistory history,
+        DateTimeOffset cut,
+        int threads,
+        Action<string> report,
+        CancellationToken cancellation)
+    {
+        var known = SelectKnown(history, cut) with { OnStage = report };
+        var tuned = Tune(known, (RecommenderOptions)ReadOptions(null), threads, report, cancellation);
+        var weights = tuned.Settled?.EventWeights;
+        return (Fit(known.With(weights), tuned, threads, cancellation), weights);
+    }
 
     public override async Task<TrainingResult> TrainAsync(
         TrainingTask task,
@@ -76,13 +83,12 @@ internal abstract class RecommenderTrainer : Trainer
         var lines = source.ReadAsync<InteractionLine>(cancellation);
         var history = await InteractionHistory.ReadAsync(
             lines, Feed.Path, options.HistoryDays, task.Catalogue, cancellation);
-        var test = CreateTestSet(history, options, task.Threads, stage => progress.Report(0.3, stage));
+        var test = CreateTestSet(history, options, task, stage => progress.Report(0.3, stage));
 
-        ReportCost(task, options, test.Split.Known.Matrix, history, progress);
+        ReportCost(task, options, test.Known.MeasureShape(), history, progress);
 
-        progress.Report(0.3, $"fitting {Name} on {test.Split.Known.Matrix.Count} pairs");
-        var tuned = Tune(
-            test.Split.Known, options, task.Threads, text => progress.Report(0.3, text), cancellation);
+        progress.Report(0.3, $"fitting {Name} on {test.Known.Events.Count} interactions");
+        var tuned = Tune(test.Known, options, task.Threads, text => progress.Report(0.3, text), cancellation);
         var own = Measure(this, tuned, test, cancellation);
         progress.Report(0.5, "measuring baselines");
         var baselines = MeasureBaselines(own, test, cancellation);
@@ -100,10 +106,11 @@ internal abstract class RecommenderTrainer : Trainer
         return new TrainingResult
         {
             Metrics = own.Metrics,
-            Baselines = baselines,
+            Baselines = baselines.ToDictionary(pair => pair.Key, pair => pair.Value.Metrics),
+            BaselineGains = baselines.ToDictionary(pair => pair.Key, pair => own.GainOver(pair.Value)),
             Champion = task.Champion is null ? null : champion.Metrics,
-            Gain = task.Champion is null ? null : own.GainOver(champion, options.Seed),
-            DataSet = history.DataSet with { Cut = test.Split.Cut },
+            Gain = task.Champion is null ? null : own.GainOver(champion),
+            DataSet = history.DataSet with { Cut = test.Cut },
             Settled = tuned.Settled,
         };
     }
@@ -112,11 +119,10 @@ internal abstract class RecommenderTrainer : Trainer
     private void ReportCost(
         TrainingTask task,
         RecommenderOptions options,
-        Interactions known,
+        DataShape shape,
         InteractionHistory history,
         TrainingProgress progress)
     {
-        var shape = DataShape.Measure(known);
         var predictions = Predict(shape, options)
             .Concat(Baselines.Where(name => name != Name)
                 .SelectMany(name =>
@@ -137,12 +143,10 @@ internal abstract class RecommenderTrainer : Trainer
             ?? throw new TrainingException($"No recommender is trained by '{trainer}' any more: promote another "
                 + "version by hand, then start the run again.");
 
-    private Dictionary<string, IReadOnlyDictionary<string, double>> MeasureBaselines(
-        Measured own, HeldOut test, CancellationToken cancellation) =>
+    private Dictionary<string, Measured> MeasureBaselines(Measured own, HeldOut test, CancellationToken cancellation) =>
         Baselines.ToDictionary(
             name => name,
-            IReadOnlyDictionary<string, double> (name) => name == Name
-                ? own.Metrics : MeasureConfig(name, given: null, tuned: null, test, cancellation).Metrics);
+            name => name == Name ? own : MeasureConfig(name, given: null, tuned: null, test, cancellation));
 
     // Returns null if there is no champion, or if it would be fitted exactly like the run's own model.
     private Measured? MeasureChampion(
@@ -171,7 +175,7 @@ internal abstract class RecommenderTrainer : Trainer
         return Measure(
             other,
             // Older versions have no stored tuning result, so repeat their search.
-            tuned is null ? other.Tune(test.Split.Known, options, test.Threads, _ => { }, cancellation) : options,
+            tuned is null ? other.Tune(test.Known, options, test.Threads, _ => { }, cancellation) : options,
             test,
             cancellation);
     }
@@ -179,26 +183,23 @@ internal abstract class RecommenderTrainer : Trainer
     private static Measured Measure(
         RecommenderTrainer trainer, RecommenderOptions options, HeldOut test, CancellationToken cancellation)
     {
-        var (split, known) = (test.Split, test.Split.Known.With(options.Settled?.EventWeights));
-        var model = trainer.Fit(known, options, test.Threads, cancellation);
-        var report = RankingEvaluation.Evaluate(
-            model, known.ToTrainingSet(), split.Targets, TopK, test.Threads, split.Excluded, cancellation);
-        var interval = Bootstrap.MeanInterval(report.NdcgByUser, Level, Resamples, test.Seed);
-        var metrics = new Dictionary<string, double>
-        {
-            ["ndcg@10"] = report.Ndcg,
-            ["ndcg@10.low"] = interval.Low,
-            ["ndcg@10.high"] = interval.High,
-            ["hitRate@10"] = report.HitRate,
-            ["recall@10"] = report.Recall,
-            ["coverage@10"] = report.Coverage,
-            ["customers"] = report.Users.Length,
-        };
-        return new Measured(metrics, report.NdcgByUser);
+        var weights = options.Settled?.EventWeights;
+        var model = trainer.Fit(test.Known.With(weights), options, test.Threads, cancellation);
+        var result = Rank(model, test.Steps.CreateCases(weights), test.Threads, cancellation);
+        return result.NdcgByVisitor.Length > 0 ? new Measured(result) : throw new TrainingException(
+            $"Nothing to measure on: since {test.Cut:u} no visitor chose a second product. Import a longer history, "
+            + "or raise testShare.");
     }
 
+    private static RecommenderData SelectKnown(InteractionHistory history, DateTimeOffset cut) =>
+        RecommenderData.From(history).Before(cut).Liked() is { Events.Count: > 0 } known
+            ? known
+            : throw new TrainingException(
+                $"Nothing to learn from: there are no interactions before {cut:u}. Import a longer history, or set "
+                + "testShare so that the cut lies between events.");
+
     private static HeldOut CreateTestSet(
-        InteractionHistory history, RecommenderOptions options, int threads, Action<string> onStage)
+        InteractionHistory history, RecommenderOptions options, TrainingTask task, Action<string> onStage)
     {
         var count = history.Events.Count;
         if (count < options.MinimumInteractions)
@@ -208,31 +209,58 @@ internal abstract class RecommenderTrainer : Trainer
                 + "wait for more events, or lower minimumInteractions.");
         }
 
-        var cut = history.Events[(int)(count * (1 - options.TestShare))].At;
-        var split = DataSplit.At(RecommenderData.From(history) with { OnStage = onStage }, cut);
-        if (split.IsEmpty)
+        var cut = RecommenderData.From(history).FindCut(options.TestShare);
+        return new HeldOut
         {
-            throw new TrainingException(
-                $"Nothing to measure on: since {cut:u} no customer with a history chose a new product. Import a "
-                + "longer history, or set testShare so that the cut lies between events.");
-        }
-
-        return new HeldOut { Split = split, Seed = options.Seed, Threads = threads };
+            Known = SelectKnown(history, cut) with { OnStage = onStage },
+            Cut = cut,
+            Steps = new(RecommenderData.From(history).Liked(), options.TestShare, options.Seed),
+            Threads = task.Threads,
+        };
     }
 
-    /// <summary>A candidate's quality, overall and per customer. The order of customers is always the same.</summary>
-    private sealed record Measured(IReadOnlyDictionary<string, double> Metrics, double[] ByCustomer)
+    private static StepResult Rank(IRecommender model, ValidationSet cases, int threads, CancellationToken cancellation)
     {
-        public ConfidenceInterval GainOver(Measured other, int seed) => Bootstrap.MeanInterval(
-            [.. ByCustomer.Zip(other.ByCustomer, (own, theirs) => own - theirs)], Level, Resamples, seed);
+        int[] rows = [.. Enumerable.Range(0, cases.Targets.UserCount)];
+        var lists = Ranking.All(model, cases.Histories, rows, cases.Excluded, 10, threads, cancellation);
+        var targets = Array.ConvertAll(rows, row => cases.Targets.GetItems(row).ToArray().ToHashSet());
+        return new StepResult(
+            Array.ConvertAll(rows, row => RankingMetrics.Ndcg(lists[row], targets[row], 10)),
+            rows.Sum(row => RankingMetrics.HitRate(lists[row], targets[row], 10)) / rows.Length,
+            rows.Sum(row => RankingMetrics.Recall(lists[row], targets[row], 10)) / rows.Length,
+            (double)lists.SelectMany(list => list).Distinct().Count() / model.ItemIds.Count);
+    }
+
+    private sealed record StepResult(double[] NdcgByVisitor, double HitRate, double Recall, double Coverage);
+
+    /// <summary>A candidate's quality in the replay.</summary>
+    private sealed record Measured(StepResult Result)
+    {
+        private readonly ConfidenceInterval _ndcg = SampleMean.Estimate(Result.NdcgByVisitor);
+
+        public IReadOnlyDictionary<string, double> Metrics => new Dictionary<string, double>
+        {
+            ["ndcg@10"] = _ndcg.Mean,
+            ["ndcg@10.low"] = Math.Max(0, _ndcg.Low),
+            ["ndcg@10.high"] = Math.Min(1, _ndcg.High),
+            ["hitRate@10"] = Result.HitRate,
+            ["recall@10"] = Result.Recall,
+            ["coverage@10"] = Result.Coverage,
+            ["customers"] = Result.NdcgByVisitor.Length,
+        };
+
+        public ConfidenceInterval GainOver(Measured other) =>
+            SampleMean.EstimateGain(Result.NdcgByVisitor, other.Result.NdcgByVisitor);
     }
 
     /// <summary>The test set that every candidate of a run is measured on.</summary>
     private sealed record HeldOut
     {
-        public required DataSplit Split { get; init; }
+        public required RecommenderData Known { get; init; }
 
-        public required int Seed { get; init; }
+        public required DateTimeOffset Cut { get; init; }
+
+        public required ValidationSplit Steps { get; init; }
 
         public required int Threads { get; init; }
     }

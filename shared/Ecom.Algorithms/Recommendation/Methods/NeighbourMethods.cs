@@ -63,6 +63,7 @@ internal static class NeighbourMethods
         },
         new(UserNeighbours.KindName, UserNeighbours.ReadBody)
         {
+            Role = BlendRole.Extended,
             Parameters = [new("neighbours", 200, [50, 100, 200, 500, 1_000]), new("shrinkage", 5, [0, 5, 20])],
             Fit = fit => UserNeighbours.Fit(
                 fit.Matrix,
@@ -73,7 +74,7 @@ internal static class NeighbourMethods
         },
         new(NeighbourRegression.KindName, NeighbourRegression.ReadBody)
         {
-            Role = BlendRole.Optional,
+            Role = BlendRole.Extended,
             Parameters =
             [
                 new("regularisation", 0.3, [0.01, 0.03, 0.1, 0.3]),

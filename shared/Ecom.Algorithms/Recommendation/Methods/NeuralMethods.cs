@@ -22,7 +22,10 @@ internal static class NeuralMethods
             new("negatives", 512),
             new("rate", 0.3),
             new("offsetRate", 1),
-            new("dropout", 0.3)),
+            new("dropout", 0.3)) with
+        {
+            Reductions = [("factors", 128), ("negatives", 256), ("factors", 64), ("epochs", 4), ("factors", 32)],
+        },
         Softmax(
             SoftmaxEmbeddings.TwoTowerKind,
             usesOrder: false,
@@ -32,12 +35,15 @@ internal static class NeuralMethods
             new("negatives", 1_024),
             new("rate", 0.3),
             new("offsetRate", 0.3),
-            new("dropout", 0.4)),
+            new("dropout", 0.4)) with
+        {
+            Reductions = [("negatives", 512), ("factors", 64)],
+        },
 
         // The blend's networks are smaller than those of the trainers, and a patience of 0 disables early stopping.
         new(AutoencoderRecommender.KindName, AutoencoderRecommender.ReadBody)
         {
-            Role = BlendRole.Optional,
+            Role = BlendRole.Extended,
             Needs = Requirement.Libtorch,
             Parameters =
             [
@@ -50,7 +56,7 @@ internal static class NeuralMethods
         },
         new(NeuralFactors.KindName, NeuralFactors.ReadBody)
         {
-            Role = BlendRole.Optional,
+            Role = BlendRole.Extended,
             Needs = Requirement.Libtorch,
             // Every item passes through the network, so scoring more takes too long.
             MaxItems = 8_000,

@@ -17,8 +17,11 @@ internal enum BlendRole
     /// <summary>It is tuned, and tried once even if that exceeds the budget.</summary>
     Standard,
 
-    /// <summary>It is tuned only if there is plenty of data and the budget covers a fit.</summary>
+    /// <summary>It is tuned only if there is enough data and the budget covers a fit.</summary>
     Optional,
+
+    /// <summary>It is optional, and gains so little that only a long search on plenty of data tries it.</summary>
+    Extended,
 
     /// <summary>It is a candidate with its default parameters.</summary>
     Untuned,
@@ -62,6 +65,9 @@ internal sealed record RecommenderMethod(string Name, Func<BinaryReader, string[
     /// <summary>The hyperparameters, in the order in which they are searched.</summary>
     public IReadOnlyList<Parameter> Parameters { get; init; } = [];
 
+    /// <summary>Cheaper values of parameters, which are applied in turn until a fit is affordable.</summary>
+    public IReadOnlyList<(string Name, double Value)> Reductions { get; init; } = [];
+
     public BlendRole Role { get; init; }
 
     public Requirement Needs { get; init; }
@@ -76,4 +82,10 @@ internal sealed record RecommenderMethod(string Name, Func<BinaryReader, string[
     public Func<FitContext, MethodConfig, IRecommender, IRecommender?>? Derive { get; init; }
 
     public SearchSpace Space => new(Name, [.. Parameters.Where(parameter => parameter.Values.Length > 0)]);
+
+    /// <summary>Returns the method with a search that keeps a parameter at one value.</summary>
+    public RecommenderMethod WithFixed(string name, double value) => this with
+    {
+        Parameters = [.. Parameters.Select(one => one.Name == name ? new Parameter(name, value, value) : one)],
+    };
 }

@@ -15,9 +15,6 @@ internal sealed class BlendWeights
     private const int MaxMembers = 8;
     private const double MinStandardErrors = 2;
 
-    // The NDCG that may be given up for each unit that is gained on next steps.
-    private const double NextStepValue = 0.15;
-
     // Steps up and down can leave a rounding residue in a weight that should be 0.
     private const float MinWeight = 1e-4f;
 
@@ -58,23 +55,9 @@ internal sealed class BlendWeights
     }
 
     /// <summary>Returns the weights, of which the largest is 1 or -1.</summary>
-    /// <param name="nextSteps">Cases that the weights then adapt to, at a limited loss on these; may be null.</param>
-    /// <param name="cancellation">Stops the search.</param>
-    public float[] Learn(BlendWeights? nextSteps, CancellationToken cancellation)
+    public float[] Learn(CancellationToken cancellation)
     {
-        var places = nextSteps is null ? MaxMembers : MaxMembers - 2;
-        var weights = Ascend(FindStart(cancellation), trial => Count(trial) <= places, cancellation);
-        if (nextSteps is not null)
-        {
-            double Value(float[] trial) => Ndcg(trial) + (NextStepValue * nextSteps.Ndcg(trial));
-            var floor = Value(weights);
-            bool IsAllowed(float[] trial) => Count(trial) <= MaxMembers && Value(trial) >= floor;
-
-            var both = new BlendWeights(_members, _count + nextSteps._count, [.. _users, .. nextSteps._users]);
-            float[][] starts = [weights, both.FindStart(cancellation), nextSteps.FindStart(cancellation)];
-            weights = both.Ascend(starts.Where(IsAllowed).MaxBy(both.Ndcg)!, IsAllowed, cancellation);
-        }
-
+        var weights = Ascend(FindStart(cancellation), cancellation);
         var max = weights.Max(Math.Abs);
         return Array.ConvertAll(weights, weight => weight / max);
     }
@@ -91,7 +74,7 @@ internal sealed class BlendWeights
         return IsValid(joint) && Ndcg(joint) > Ndcg(single) ? joint : single;
     }
 
-    private float[] Ascend(float[] weights, Func<float[], bool> isAllowed, CancellationToken cancellation)
+    private float[] Ascend(float[] weights, CancellationToken cancellation)
     {
         // Sparse members have far larger top scores than dense ones, so steps are relative to each member's spread.
         float[] spreads = [.. weights.Select((_, member) => _users.Sum(user => user.Spread(member)))];
@@ -100,7 +83,7 @@ internal sealed class BlendWeights
         {
             var moves = Array.ConvertAll(spreads, spread => spread > 0 ? step * unit / spread : 0);
             while (FindSteps(weights, moves).OrderByDescending(one => one.Gain).Select(one => one.Weights)
-                .FirstOrDefault(isAllowed) is { } better)
+                .FirstOrDefault(trial => Count(trial) <= MaxMembers) is { } better)
             {
                 cancellation.ThrowIfCancellationRequested();
                 weights = better;

@@ -8,26 +8,16 @@ namespace Ecom.Algorithms.Recommendation.Tuning;
 /// <param name="Parameters">Its parameters by name; those that are missing have the method's default.</param>
 public sealed record MethodConfig(string Kind, IReadOnlyDictionary<string, double> Parameters)
 {
-    /// <summary>The parameter that keeps kinds of behaviour separate: 0 or 1.</summary>
-    internal const string Apart = "apart";
-
     internal RecommenderMethod Method =>
         RecommenderMethods.Find(Kind) ?? throw new ArgumentException($"No method is called '{Kind}'.");
 
     /// <summary>The value of a parameter, or the method's default.</summary>
-    public double this[string name] => Value(name, Method.Parameters.First(one => one.Name == name).Default);
+    public double this[string name] =>
+        Parameters.GetValueOrDefault(name, Method.Parameters.First(one => one.Name == name).Default);
 
     /// <summary>Creates a configuration from the parameters that differ from the defaults.</summary>
     public static MethodConfig Create(string kind, params (string Name, double Value)[] parameters) =>
         new(kind, parameters.ToDictionary());
-
-    /// <summary>
-    /// Returns the parameter name for a kind's training weight, which is also its default weight in a history.
-    /// </summary>
-    internal static string WeightKey(string kind) => "weight:" + kind;
-
-    /// <summary>Returns the parameter name for a kind's weight in a history.</summary>
-    internal static string ReadingKey(string kind) => "reading:" + kind;
 
     /// <summary>Fits the method.</summary>
     /// <param name="data">The training data.</param>
@@ -40,19 +30,7 @@ public sealed record MethodConfig(string Kind, IReadOnlyDictionary<string, doubl
     public IRecommender Fit(TrainingSet data, int threads, int seed, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(data);
-        if (data.Kinds.Count == 1)
-        {
-            return Method.Fit(new(this, data, threads, seed, cancellation));
-        }
-
-        // The target kind has weight 1, which is also the default for the others.
-        float[] weights = [1, .. data.Kinds.Skip(1).Select(kind => (float)Value(WeightKey(kind), 1))];
-        var isApart = Value(Apart, 0) > 0 && weights.Count(weight => weight > 0) > 1;
-        var inner = Method.Fit(new(this, data.WithWeights(weights, isApart), threads, seed, cancellation));
-        return new BehaviourModel(
-            inner,
-            data.ItemIds,
-            [1, .. data.Kinds.Skip(1).Select((kind, at) => (float)Value(ReadingKey(kind), weights[at + 1]))]);
+        return Method.Fit(new(this, data, threads, seed, cancellation));
     }
 
     /// <summary>Estimates the cost of one fit.</summary>
@@ -64,6 +42,9 @@ public sealed record MethodConfig(string Kind, IReadOnlyDictionary<string, doubl
 
     /// <summary>Returns whether a fit needs <see cref="TrainingSet.Networks"/>.</summary>
     public bool NeedsLibtorch() => Method.Needs == Requirement.Libtorch;
+
+    /// <summary>Returns whether the method is a neural network.</summary>
+    public bool IsNeural() => NeuralMethods.All.Any(method => method.Name == Kind);
 
     /// <summary>Estimates the cost of scoring a number of users.</summary>
     internal TrainingCost EstimateScoring(DataShape shape, int users) => TrainingCost.FromSeconds(
@@ -78,6 +59,4 @@ public sealed record MethodConfig(string Kind, IReadOnlyDictionary<string, doubl
     /// <summary>Returns a copy with one parameter changed.</summary>
     public MethodConfig With(string name, double value) =>
         this with { Parameters = new Dictionary<string, double>(Parameters) { [name] = value } };
-
-    private double Value(string name, double missing) => Parameters.GetValueOrDefault(name, missing);
 }

@@ -83,11 +83,17 @@ public static class RecommenderTuning
 /// <summary>Settings of <see cref="RecommenderTuning"/>.</summary>
 public sealed record TuningOptions
 {
+    /// <summary>The default of <see cref="Budget"/>.</summary>
+    public const int DefaultSeconds = 60;
+
+    /// <summary>The default of <see cref="MaxBytes"/>, in MiB.</summary>
+    public const int DefaultMegabytes = 512;
+
     /// <summary>
     /// The search budget shared by all methods, as time on one reference core (<see cref="TrainingCost"/>), so the
-    /// search is the same on any machine. Default 5 minutes.
+    /// search is the same on any machine. Default 60 seconds.
     /// </summary>
-    public TimeSpan Budget { get; init; } = TimeSpan.FromMinutes(5);
+    public TimeSpan Budget { get; init; } = TimeSpan.FromSeconds(DefaultSeconds);
 
     /// <summary>
     /// Called before each fit; returning true stops the search early, which is reported because the result is then not
@@ -101,8 +107,8 @@ public sealed record TuningOptions
     /// <summary>The maximum number of validation users for learning the blend's weights. Default 12,000.</summary>
     public int MaxBlendUsers { get; init; } = 12_000;
 
-    /// <summary>Methods that would need more memory are left out. Default 1.5 GiB.</summary>
-    public long MaxBytes { get; init; } = 3L << 29;
+    /// <summary>Methods that would need more memory are left out. Default 512 MiB.</summary>
+    public long MaxBytes { get; init; } = DefaultMegabytes << 20;
 
     /// <summary>The random seed. Default 1.</summary>
     public int Seed { get; init; } = 1;

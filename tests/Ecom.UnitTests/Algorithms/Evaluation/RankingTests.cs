@@ -41,18 +41,10 @@ public sealed class RankingTests
         var train = SampleShops.From(4, [0], [0, 1], [0, 1, 2, 3]);
         var test = Interactions.Create(3, 4, [0, 1], [2, 3]);
 
-        var report = RankingEvaluation.Evaluate(
-            Popularity.Fit(train, SampleShops.Ids(4)),
-            TrainingSet.Create(train, SampleShops.Ids(4)),
-            test,
-            k: 2,
-            threads: 2);
+        var heldOut = Sample(train, test);
 
-        Assert.Equal([0, 1], report.Users);
-        Assert.Equal(1 / Math.Log2(3), report.NdcgByUser[0], 12);
-        Assert.Equal(1 / Math.Log2(3), report.NdcgByUser[1], 12);
-        Assert.Equal((1, 1), (report.HitRate, report.Recall));
-        Assert.Equal(3.0 / 4, report.Coverage);
+        Assert.Equal([0, 1], heldOut.Users);
+        Assert.Equal(1 / Math.Log2(3), heldOut.Ndcg(Popularity.Fit(train, SampleShops.Ids(4)), threads: 2), 12);
     }
 
     [Fact]
@@ -62,8 +54,9 @@ public sealed class RankingTests
         var ids = SampleShops.Ids(20);
         var options = new AlternatingLeastSquaresOptions { Factors = 2, Regularisation = 1 };
 
-        double Ndcg(IRecommender model) => RankingEvaluation.Evaluate(
-            model, TrainingSet.Create(train, SampleShops.Ids(train.ItemCount)), test, 5, threads: 2).Ndcg;
+        int[] users = [.. Enumerable.Range(0, train.UserCount)];
+        double Ndcg(IRecommender model) => Ranking.All(model, HistorySet.From(train), users, train, 5, threads: 2)
+            .Select((list, user) => RankingMetrics.Ndcg(list, test.GetItems(user).ToArray().ToHashSet(), 5)).Average();
 
         var popularity = Ndcg(Popularity.Fit(train, ids));
         Assert.True(Ndcg(ItemNeighbours.Fit(train, ids, new ItemNeighboursOptions())) > 1.3 * popularity);
@@ -75,31 +68,7 @@ public sealed class RankingTests
     {
         var none = Interactions.Create(0, 0, [], []);
 
-        var report = RankingEvaluation.Evaluate(
-            Popularity.Fit(none, []), TrainingSet.Create(none, []), none, 10, threads: 1);
-
-        Assert.Equal((0, 0, 0, 0), (report.Ndcg, report.HitRate, report.Recall, report.Coverage));
-    }
-
-    [Fact]
-    public void A_time_split_trains_before_the_cut_and_tests_new_items_of_known_users()
-    {
-        var cut = new DateTimeOffset(2026, 1, 10, 0, 0, 0, TimeSpan.Zero);
-        TimedInteraction[] events =
-        [
-            new(0, 0, cut.AddTicks(-1)),
-            new(0, 1, cut),
-            new(0, 0, cut.AddDays(1)), // known already
-            new(1, 1, cut.AddDays(1)), // user without history
-            new(2, 2, cut.AddDays(-5), Weight: 3),
-        ];
-
-        var split = TimeSplit.At(events, cut, userCount: 3, itemCount: 3);
-
-        Assert.Equal([0, 2], split.Train.Items);
-        Assert.Equal([1f, 3f], split.Train.Weights);
-        Assert.Equal([1], split.Test.GetItems(0).ToArray());
-        Assert.Equal(1, split.Test.Count);
+        Assert.Equal(0, Sample(none, none).Ndcg(Popularity.Fit(none, []), threads: 1));
     }
 
     [Fact]
@@ -126,6 +95,9 @@ public sealed class RankingTests
         Assert.Equal(new ConfidenceInterval(2, 2, 2), Bootstrap.MeanInterval([2, 2, 2, 2], 0.95, 100, 1));
         Assert.Equal(default, Bootstrap.MeanInterval([], 0.95, 100, 1));
     }
+
+    private static HeldOut Sample(Interactions train, Interactions test) =>
+        new(new ValidationSet(HistorySet.From(train), test, train), maxUsers: 1_000, seed: 1);
 
     // The last item of each user is held out.
     private static (Interactions Train, Interactions Test) HoldOut(Interactions all)

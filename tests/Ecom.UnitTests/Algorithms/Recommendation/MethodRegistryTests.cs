@@ -36,6 +36,23 @@ public sealed class MethodRegistryTests
         });
     }
 
+    [Theory]
+    [InlineData(3_000, 200, 15_000, 2, 128)]
+    [InlineData(12_000, 3_000, 38_000, TuningOptions.DefaultSeconds, 256)]
+    [InlineData(4_400, 3_700, 270_000, TuningOptions.DefaultSeconds, 128)]
+    [InlineData(300_000, 30_000, 2_000_000, TuningOptions.DefaultSeconds, 64)]
+    public void A_short_search_sizes_next_item_to_its_budget_and_leaves_out_methods_without_gain(
+        int users, int items, int entries, int seconds, int factors)
+    {
+        var plan = new SearchPlan(
+            new DataShape { Users = users, Items = items, Entries = entries, PairsByUser = 1e6, PairsByItem = 1e7 },
+            new TuningOptions { Budget = TimeSpan.FromSeconds(seconds) },
+            Ring());
+
+        Assert.Equal(factors, plan.Tuned.Single(method => method.Name == "next-item").Space.Start["factors"]);
+        Assert.All(["user-knn", "user-ridge"], name => Assert.Contains(name, plan.Skipped.Keys));
+    }
+
     [Fact]
     public void The_next_item_model_continues_from_the_newest_item()
     {

@@ -11,7 +11,7 @@ public sealed class RecommenderConformanceTests
     public static TheoryData<string> Kinds =>
     [
         .. RecommenderMethods.All.Where(method => method.Needs != Requirement.Libtorch).Select(method => method.Name),
-        "blend", "co-purchase", "behaviours",
+        "blend", "co-purchase",
     ];
 
     [Theory]
@@ -165,7 +165,6 @@ public sealed class RecommenderConformanceTests
     [InlineData("ease")]
     [InlineData("spectral")]
     [InlineData("blend")]
-    [InlineData("behaviours")]
     public void A_personal_model_stays_within_the_taste_of_a_new_visitor_and_names_a_reason(string kind)
     {
         var model = Fit(kind, SampleShops.TwoTastes(5));
@@ -191,7 +190,6 @@ public sealed class RecommenderConformanceTests
     [InlineData("ease")]
     [InlineData("spectral")]
     [InlineData("blend")]
-    [InlineData("behaviours")]
     public void An_unknown_item_in_a_history_is_rejected(string kind)
     {
         var model = Fit(kind, SampleShops.TwoTastes(5));
@@ -227,8 +225,6 @@ public sealed class RecommenderConformanceTests
             "als" => Registered(("factors", 2)),
             "next-item" => Registered(("decay", 0), ("factors", 16), ("temperature", 0.5)),
             "two-tower" => Registered(("factors", 16), ("temperature", 0.5)),
-            "behaviours" => new BehaviourModel(
-                ItemNeighbours.Fit(data, ids, new ItemNeighboursOptions { Threads = threads }), ids, [1]),
             "blend" => BlendTests.Fitted(data, threads),
             _ => Registered(),
         };

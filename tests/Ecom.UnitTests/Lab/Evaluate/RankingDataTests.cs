@@ -84,7 +84,7 @@ public sealed class RankingDataTests : IDisposable
         var options = new TuningOptions { Threads = 1, Budget = TimeSpan.FromSeconds(1), MaxBytes = 30_000 };
 
         var bought = Value(data.BuysOnly);
-        var all = Value(data.AllKinds);
+        var all = Value(data.Weigh(data.LearnWeights(options, _ => { }, default)));
 
         Assert.True(all > 1.2 * bought, $"{all} against {bought} of purchases alone");
         Assert.Throws<SetupException>(() => BehaviourData.Read($"view={view}", view, view));
@@ -99,19 +99,17 @@ public sealed class RankingDataTests : IDisposable
     }
 
     [Fact]
-    public void A_kind_that_comes_with_most_purchases_counts_for_all_of_them_and_hides_none()
+    public void An_item_has_the_weight_of_its_strongest_kind_and_only_purchases_are_excluded()
     {
         var data = BehaviourData.Read(
             $"buy={Write("buy", "u a b c")},view={Write("view", "u a b", "u d")},fav={Write("fav", "u a")}",
             Write("valid", "u d"),
             Write("test", "u e"));
 
-        var known = data.AllKinds;
+        var known = data.Weigh(new Dictionary<string, double> { ["buy"] = 1, ["view"] = 0.25, ["fav"] = 0.5 });
 
-        // Five items: purchases 0 to 4, views 5 to 9, favourites 10 to 14.
-        Assert.Equal(["buy", "view", "fav"], known.Known.Kinds);
-        Assert.Equal([0, 1, 2, 5, 6, 7, 8, 10], known.Known.Matrix.GetItems(0).ToArray());
-        Assert.Equal([0, 1, 2, 3, 5, 6, 7, 8, 10], known.All.Matrix.GetItems(0).ToArray());
+        Assert.Equal([1, 1, 1, 0.25f], known.Known.Matrix.GetWeights(0).ToArray());
+        Assert.Equal([1, 1, 1, 1f], known.All.Matrix.GetWeights(0).ToArray());
         Assert.Equal([0, 1, 2], known.ExcludedWhileTuning!.GetItems(0).ToArray());
         Assert.Equal([0, 1, 2], data.BuysOnly.Known.Matrix.GetItems(0).ToArray());
     }

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using Ecom.Contracts.Models;
 using Ecom.Messaging;
-using Ecom.Training.Monitoring;
+using Ecom.Training.Runs;
 using Ecom.Training.Trainers;
 using MassTransit;
 
-namespace Ecom.Training.Runs;
+namespace Ecom.Training.Monitoring;
 
 /// <summary>Queues a run for a training request. A background job performs the training.</summary>
 /// <remarks>It is idempotent through the inbox and through the run ID, which the API also uses.</remarks>

@@ -1,4 +1,4 @@
-namespace Ecom.Training.DataChecks;
+namespace Ecom.Training.Tasks;
 
 /// <summary>The result of one check of a run's data.</summary>
 /// <param name="Name">The check: volume, unknown-products, missing-values, event-mix or visitor-ids.</param>

@@ -2,7 +2,7 @@ using Ecom.Hosting.Keys;
 using Ecom.Storage.Audit;
 using Npgsql;
 
-namespace Ecom.Training.Runs;
+namespace Ecom.Training.Models;
 
 /// <summary>Records the steps that the service takes by itself in the audit trail.</summary>
 internal sealed class AutomaticAuditWriter(IServiceProvider services)
