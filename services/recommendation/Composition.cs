@@ -134,6 +134,7 @@ internal static class Composition
     private static void AddPollingCaches(WebApplicationBuilder builder)
     {
         builder.Services.AddSingleton<Catalogue>().AddHosted<CatalogueLoader>();
+        builder.Services.AddSingleton<ProductHistoryStore>().AddHostedService<ProductHistoryLoader>();
         builder.Services.AddHosted<Objections>();
         builder.Services.AddSingleton<TokenSecretStore>().AddHosted<CurrentTokenSecret>();
         builder.Services.AddHosted<CurrentModel>();

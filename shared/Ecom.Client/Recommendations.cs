@@ -194,6 +194,9 @@ public sealed record RecommendationReason
     /// <summary>What the visitor did beyond viewing, if the code is seen: rated, carted or wished.</summary>
     public string? Action { get; init; }
 
+    /// <summary>True if the code is goes_with and both products have the same category.</summary>
+    public bool? Substitute { get; init; }
+
     /// <summary>The visitor's segment; null unless the code is popular_in_segment.</summary>
     public string? Segment { get; init; }
 

@@ -57,4 +57,4 @@ public sealed record Explanation(
 
 public sealed record ListEntry(string List, int Rank, int Length, Reason Reason);
 
-public sealed record Ranking(int Candidates, int? BeforeRules);
+public sealed record Ranking(int Candidates, int? BeforeRules, double RatingPenalty);

@@ -10,16 +10,8 @@ namespace Ecom.Recommendation.Products;
 /// </summary>
 internal sealed class CatalogueStore(NpgsqlDataSource database)
 {
-    private const string Separator = ", ";
-
     private const string IsNewStock =
         "(excluded.stock is distinct from products.stock or @StockReportedAt > products.told_at)";
-
-    // A product that was viewed or sold before it was sent has been in the range since then.
-    private const string AddedAt = """
-        least(@ChangedAt, (
-            select (min(day) + 1)::timestamp at time zone 'utc' from product_days where product_id = @ProductId))
-        """;
 
     // Locks the row first, so that concurrent orders are taken into account.
     private const string Upsert = $"""
@@ -27,15 +19,15 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
         insert into products (
             product_id, version, name, brand, category, price, currency, stock, active, group_name, details,
             available_from, available_until, attributes, group_id, other_categories, image_url, url, told_at, left_over,
-            added_at, received_at)
+            description_terms, added_at, received_at)
         values (@ProductId, @Version, @Name, @Brand, @Category, @Price, @Currency, @Stock, @Active,
-            @GroupName, @Details::json,
+            @GroupName, convert_from(@Details, 'UTF8')::json,
             @AvailableFrom, @AvailableUntil, @Attributes, @Group, @OtherCategories, @ImageUrl, @Url,
             coalesce(@StockReportedAt, @ChangedAt),
             @Stock - (
                 select coalesce(sum(units), 0)::int from sold_units
                 where product_id = @ProductId and placed_at > coalesce(@StockReportedAt, @ChangedAt)),
-            case when @Active then {AddedAt} end, case when @Active then @ReceivedAt end)
+            @DescriptionTerms, case when @Active then @ChangedAt end, case when @Active then @ReceivedAt end)
         on conflict (product_id) do update
         set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
             price = excluded.price, currency = excluded.currency, stock = excluded.stock, active = excluded.active,
@@ -43,6 +35,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             attributes = excluded.attributes, group_id = excluded.group_id, image_url = excluded.image_url,
             url = excluded.url, other_categories = excluded.other_categories, updated_at = clock_timestamp(),
             group_name = excluded.group_name, details = excluded.details,
+            description_terms = excluded.description_terms,
             told_at = case when {IsNewStock} then excluded.told_at else products.told_at end,
             left_over = case when {IsNewStock}
                 then excluded.stock - (
@@ -51,7 +44,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
                 else products.left_over end
         where products.version < excluded.version;
         update products
-        set added_at = least(added_at, {AddedAt}), received_at = least(received_at, @ReceivedAt),
+        set added_at = least(added_at, @ChangedAt), received_at = least(received_at, @ReceivedAt),
             updated_at = clock_timestamp()
         where product_id = @ProductId and @Active
             and (added_at <= @ChangedAt and received_at <= @ReceivedAt) is not true;
@@ -61,6 +54,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
 
     public async Task UpsertAsync(ProductChanged product, CancellationToken cancellation)
     {
+        var entry = CatalogueProduct.From(product);
         await database.ExecuteAsync(
             Upsert,
             new
@@ -81,35 +75,43 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
                 product.ReceivedAt,
                 product.Group,
                 product.GroupName,
-                Details = ProductDetails.Serialize(product),
-                OtherCategories = product.Categories?.Skip(1).ToArray() ?? [],
+                entry.Details,
+                entry.DescriptionTerms,
+                entry.OtherCategories,
                 product.ImageUrl,
                 product.Url,
-                Attributes = (product.Attributes?.AsEnumerable() ?? []).Concat(product.Options?.AsEnumerable() ?? [])
-                    .SelectMany(one => Values(one.Value).Select(value => $"{one.Key}:{value}")).ToArray(),
+                entry.Attributes,
             },
             cancellation);
     }
 
     /// <summary>Returns whether products that an earlier release stored still lack their details.</summary>
     public Task<bool> LacksDetailsAsync(CancellationToken cancellation) =>
-        database.ExecuteScalarAsync<bool>("select lacks_product_details from installation", null, cancellation);
+        database.ExecuteScalarAsync<bool>(
+            "select lacks_product_details or lacks_descriptions from installation", null, cancellation);
 
-    /// <summary>Adds the details to a stored product that has none. Its stock stays as it is.</summary>
+    /// <summary>Adds missing details and descriptions to a stored product. Its stock stays as it is.</summary>
     public Task FillDetailsAsync(ProductChanged product, CancellationToken cancellation) => database.ExecuteAsync(
         """
-        update products set group_name = @GroupName, details = @Details::json, updated_at = clock_timestamp()
-        where product_id = @ProductId and details is null
+        update products
+        set group_name = case when details is null then @GroupName else group_name end,
+            details = coalesce(details, @Details::json),
+            description_terms = coalesce(description_terms, @DescriptionTerms), updated_at = clock_timestamp()
+        where product_id = @ProductId
+            and (details is null or (description_terms is null and cardinality(@DescriptionTerms) > 0))
         """,
-        new { product.ProductId, product.GroupName, Details = ProductDetails.Serialize(product) },
+        new
+        {
+            product.ProductId,
+            product.GroupName,
+            Details = ProductDetails.Serialize(product),
+            DescriptionTerms = Terms.FromDescription(product.Description),
+        },
         cancellation);
 
     public Task CompleteDetailsAsync(CancellationToken cancellation) =>
-        database.ExecuteAsync("update installation set lacks_product_details = false", null, cancellation);
-
-    // Ingestion joins multiple values into one string. A product with the sizes S and M must match each of them.
-    private static IEnumerable<string> Values(string text) =>
-        text.Contains(Separator, StringComparison.Ordinal) ? text.Split(Separator).Prepend(text) : [text];
+        database.ExecuteAsync(
+            "update installation set lacks_product_details = false, lacks_descriptions = false", null, cancellation);
 
     /// <summary>Returns the products changed since the given database time, and the current database time.</summary>
     public async Task<(List<(string ProductId, DateTime UpdatedAt)> Changed, DateTimeOffset Now)> ReadChangedAsync(
@@ -132,7 +134,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
         const string Sql = """
             select product_id, version, name, brand, category, price, currency, stock, active,
                    available_from, available_until, attributes, group_id, other_categories, image_url, url,
-                   group_name, convert_to(details::text, 'UTF8') as details,
+                   group_name, convert_to(details::text, 'UTF8') as details, description_terms,
                    coalesce(left_over <= 0, false) as sold_out,
                    coalesce(added_at, case when active then timestamptz 'epoch' end) as added_at,
                    coalesce(received_at, case when active then timestamptz 'epoch' end) as received_at

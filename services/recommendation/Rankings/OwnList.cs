@@ -69,7 +69,10 @@ internal sealed class OwnList
         var preferred = new (float Taste, float Demand, int Rank, int At)[Products.Length];
         for (var at = 0; at < preferred.Length; at++)
         {
-            preferred[at] = (-(taste?[at] ?? 0), -demand.GetValueOrDefault(Products[at].Group), Products[at].Rank, at);
+            var group = Products[at].Group;
+            var (liking, penalty) = (taste?[at] ?? 0, group.Rating?.Penalty ?? 0);
+            liking = penalty < 1 ? liking - (penalty * Math.Abs(liking)) : float.MinValue;
+            preferred[at] = (-liking, -(1 - penalty) * demand.GetValueOrDefault(group), group.Rank, at);
         }
 
         Array.Sort(preferred);

@@ -142,6 +142,9 @@ internal sealed record ExplainedRank
     /// </summary>
     public required float ShownLately { get; init; }
 
+    /// <summary>The share of its score that poor ratings cost it, from 0 to 1. The relevance includes it.</summary>
+    public float RatingPenalty { get; init; }
+
     /// <summary>
     /// The position before rules were applied, starting at 1, or null if it is beyond the range that rules consider.
     /// </summary>

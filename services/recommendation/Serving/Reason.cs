@@ -23,6 +23,9 @@ internal sealed record Reason
     /// <summary>What the visitor did beyond viewing, if the code is "seen": rated, carted or wished.</summary>
     public string? Action { get; init; }
 
+    /// <summary>True if the code is goes_with and both products have the same category.</summary>
+    public bool? Substitute { get; init; }
+
     /// <summary>The visitor's segment. It is present only if the code is "popular_in_segment".</summary>
     public string? Segment { get; init; }
 
@@ -50,7 +53,7 @@ internal static class Reasons
         // A parent without a name of its own has that of an arbitrary variant.
         if (because is { IsListed: false, Facts.Master.GroupName: null })
         {
-            var isOfPage = reason.Kind is ReasonKind.GoesWith or ReasonKind.BoughtTogether;
+            var isOfPage = reason.Kind is ReasonKind.GoesWith or ReasonKind.SimilarTo or ReasonKind.BoughtTogether;
             because = FindVariant(because, state, isOfPage ? anchors : []) ?? because;
         }
 
@@ -86,12 +89,23 @@ internal static class Reasons
             ListSource.Personal or ListSource.Session => FromHistory(candidate.Product, candidate.Because, state),
             ListSource.BoughtTogether =>
                 new(ReasonKind.BoughtTogether, candidate.Because, candidate.Together, candidate.AnchorBaskets),
+            ListSource.Similar when IsSubstitute(candidate) => new(ReasonKind.SimilarTo, candidate.Because),
             ListSource.Similar => new(ReasonKind.GoesWith, candidate.Because),
             ListSource.Segment => new(ReasonKind.PopularInSegment, Segment: segment),
             ListSource.Trending => new(ReasonKind.Trending),
             ListSource.Catalogue => new(ReasonKind.Catalogue),
             _ => new(ReasonKind.Popular),
         };
+
+    private static bool IsSubstitute(in Candidate candidate) =>
+        candidate.Because is { } other && GetCategory(other) is not 0 and var category
+        && category == GetCategory(candidate.Product);
+
+    // Some shops send the category only with the parent, and others only with its variants.
+    private static int GetCategory(Product product) =>
+        product.Group is { Facts.Category: 0, Variants: [var first, ..] }
+            ? first.Facts.Category
+            : product.Group.Facts.Category;
 
     // An interaction with the product itself takes precedence over an interaction with another product.
     private static ReasonValues FromHistory(Product product, Product? because, VisitorState state) =>

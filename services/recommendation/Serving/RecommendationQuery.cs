@@ -90,9 +90,9 @@ internal readonly struct RecommendationQuery
 
     /// <summary>
     /// An expression of up to 1,000 characters that products must match, such as <c>brand != "Acme" and price &gt;
-    /// page_price</c>. Its fields are id, group, name, brand, category, price (in minor units), attribute("name") and
-    /// option("name"). The prefix page_ refers to the product on the page. If the expression is invalid, the response
-    /// has no items and a <c>filterError</c>.
+    /// page_price</c>. Its fields are id, group, name, brand, category, price (in minor units), rating, rating_count,
+    /// attribute("name") and option("name"). The prefix page_ refers to the product on the page. If the expression is
+    /// invalid, the response has no items and a <c>filterError</c>.
     /// </summary>
     [FromQuery(Name = "filter")]
     public string? Filter { get; init; }

@@ -76,7 +76,9 @@ internal sealed partial class Recommendations
                 : GetCode(exclusion) ?? (found.Count == 0 ? "not_listed" : "not_reached"),
             Lists = found,
             Exclusion = GetCode(exclusion),
-            Ranking = place < 0 ? null : ExplainRank(candidates, place, selected.Ranked.IndexOf(place)),
+            Ranking = place < 0
+                ? null
+                : ExplainRank(request.Placement, candidates, place, selected.Ranked.IndexOf(place)),
             Rules = rules,
             ModelVersion = model?.Generation.ModelVersion,
             Ignored = request.Ignored,
@@ -84,7 +86,7 @@ internal sealed partial class Recommendations
         };
     }
 
-    private static ExplainedRank ExplainRank(Candidates candidates, int place, int before)
+    private static ExplainedRank ExplainRank(Placement placement, Candidates candidates, int place, int before)
     {
         ref readonly var candidate = ref candidates.Items[place];
         return new ExplainedRank
@@ -95,6 +97,7 @@ internal sealed partial class Recommendations
             IsPopular = candidate.IsPopular,
             Likeness = candidate.Similarity,
             ShownLately = candidate.Shown,
+            RatingPenalty = PoorRatings.GetPenalty(candidate, placement),
             BeforeRules = before < 0 ? null : before + 1,
         };
     }

@@ -190,6 +190,7 @@ internal sealed class VisitorStore
             ],
             cancellation);
         await SoldUnitsRow.AddAsync(connection, [.. messages.SelectMany(message => message.Sold)], cancellation);
+        await FirstDayWriter.AddAsync(connection, [.. messages.SelectMany(message => message.Days)], cancellation);
     }
 
     // A product that is missing from a viewed cart was removed, even if no event reported it.

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
+using Ecom.Recommendation.Products;
 using Ecom.Training.Products;
 using Ecom.Training.Tasks;
 
@@ -79,10 +80,9 @@ internal sealed record InteractionHistory
             events.RemoveAll(one => one.At < first);
         }
 
-        catalogue = groups.Merge();
-        var active = catalogue.Where(product => product.Active).Select(product => products.Add(product.ProductId));
+        var active = groups.Merge().Where(product => product.Active).Select(product => products.Add(product.ProductId));
         var history = Canonical(events, customers.Ids, products, [.. active], kinds.Ids, source);
-        return history with { Attributes = CatalogueProduct.Matrix(catalogue, history.Products) };
+        return history with { Attributes = ContentFeatures.CreateMatrix(catalogue, history.Products) };
     }
 
     private static InteractionHistory Canonical(

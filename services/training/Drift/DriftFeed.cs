@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Products;
 using Ecom.Training.Data;
 using Ecom.Training.Products;
 

@@ -1,42 +1,47 @@
 using Ecom.Contracts.Catalogue;
 using Ecom.Messaging;
+using Ecom.Recommendation.Products;
 
 namespace Ecom.Training.Products;
 
-/// <summary>Provides a run's catalogue. Groups that an earlier version did not store are read from ingestion.</summary>
+/// <summary>Provides a run's catalogue. Facts that an earlier version did not store are read from ingestion.</summary>
 internal sealed partial class CatalogueSource(
     CatalogueStore store, IServiceProvider services, ILogger<CatalogueSource> logger)
 {
     public async Task<IReadOnlyList<CatalogueProduct>> ListAsync(CancellationToken cancellation)
     {
-        if (await store.LacksGroupsAsync(cancellation))
+        if (await store.ListIncompleteAsync(cancellation) is { Count: > 0 } incomplete)
         {
             try
             {
-                await FillGroupsAsync(cancellation);
+                await FillAsync([.. incomplete], cancellation);
             }
             catch (Exception error) when (!cancellation.IsCancellationRequested)
             {
-                // A model of variants can be served too, and the next run tries again.
-                LogNoGroups(error.Message);
+                // A model without them can be served too, and the next run tries again.
+                LogIncomplete(error.Message);
             }
         }
 
         return await store.ListAsync(cancellation);
     }
 
-    private async Task FillGroupsAsync(CancellationToken cancellation)
+    private async Task FillAsync(HashSet<string> ids, CancellationToken cancellation)
     {
         var log = services.GetRequiredService<MessageLog>();
         for (LogPage? page = null; page is not { CaughtUp: true };)
         {
             page = await log.ReadProductsAsync(page?.Next, cancellation);
-            await store.SetGroupsAsync([.. page.Messages.Select(one => one.As<ProductChanged>())], cancellation);
+            var products = page.Messages.Select(one => one.As<ProductChanged>());
+            foreach (var product in products.Where(one => ids.Contains(one.ProductId)))
+            {
+                await store.UpsertAsync(product, cancellation);
+            }
         }
     }
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Cannot read product groups from ingestion, so this run treats older variants as products: {Reason}")]
-    private partial void LogNoGroups(string reason);
+        Message = "Cannot read products from ingestion, so older ones may lack groups and attributes: {Reason}")]
+    private partial void LogIncomplete(string reason);
 }

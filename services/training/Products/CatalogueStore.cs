@@ -1,4 +1,5 @@
 using Ecom.Contracts.Catalogue;
+using Ecom.Recommendation.Products;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -9,62 +10,56 @@ namespace Ecom.Training.Products;
 /// </summary>
 internal sealed class CatalogueStore(NpgsqlDataSource database)
 {
-    public async Task UpsertAsync(ProductChanged product, CancellationToken cancellation)
-    {
-        const string Sql = """
-            insert into products (product_id, version, name, brand, category, price, active, group_id, group_version)
-            values (@ProductId, @Version, @Name, @Brand, @Category, @Price, @Active, @Group, @Version)
-            on conflict (product_id) do update
-            set version = excluded.version, name = excluded.name, brand = excluded.brand,
-                category = excluded.category, price = excluded.price, active = excluded.active,
-                group_id = excluded.group_id, group_version = excluded.group_version
-            where products.version < excluded.version
-            """;
+    // Earlier releases read group_version during an upgrade.
+    private const string Upsert = """
+        insert into products (
+            product_id, version, name, brand, category, price, active, group_id, group_version, group_name, currency,
+            other_categories, attributes, details, description_terms, content_version)
+        values (
+            @ProductId, @Version, @Name, @Brand, @Category, @Price, @Active, @GroupId, @Version, @GroupName, @Currency,
+            @OtherCategories, @Attributes, convert_from(@Details, 'UTF8')::json, @DescriptionTerms, @Version)
+        on conflict (product_id) do update
+        set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
+            price = excluded.price, active = excluded.active, group_id = excluded.group_id,
+            group_version = excluded.version, group_name = excluded.group_name, currency = excluded.currency,
+            other_categories = excluded.other_categories, attributes = excluded.attributes, details = excluded.details,
+            description_terms = excluded.description_terms, content_version = excluded.version
+        where products.version <= excluded.version and products.content_version < excluded.version
+        """;
 
-        await database.ExecuteAsync(
-            Sql,
-            new
-            {
-                product.ProductId,
-                product.Version,
-                product.Name,
-                product.Brand,
-                product.Category,
-                Price = product.Price?.BaseAmount,
-                product.Active,
-                product.Group,
-            },
-            cancellation);
+    public Task UpsertAsync(ProductChanged product, CancellationToken cancellation)
+    {
+        var entry = CatalogueProduct.From(product);
+        var parameters = new
+        {
+            entry.ProductId,
+            entry.Version,
+            entry.Name,
+            entry.Brand,
+            entry.Category,
+            entry.Price,
+            entry.Active,
+            entry.GroupId,
+            entry.GroupName,
+            entry.Currency,
+            entry.OtherCategories,
+            entry.Attributes,
+            entry.Details,
+            entry.DescriptionTerms,
+        };
+        return database.ExecuteAsync(Upsert, parameters, cancellation);
     }
 
-    /// <summary>Returns whether any product was stored by a version that did not keep its group.</summary>
-    public Task<bool> LacksGroupsAsync(CancellationToken cancellation) => database.QuerySingleAsync<bool>(
-        "select exists (select from products where group_version < version)", null, cancellation);
-
-    public async Task SetGroupsAsync(ProductChanged[] products, CancellationToken cancellation)
-    {
-        const string Sql = """
-            update products set group_id = sent.group_id, group_version = sent.version
-            from unnest(@Ids, @Groups, @Versions) as sent (product_id, group_id, version)
-            where products.product_id = sent.product_id and products.group_version < sent.version
-            """;
-
-        await database.ExecuteAsync(
-            Sql,
-            new
-            {
-                Ids = Array.ConvertAll(products, product => product.ProductId),
-                Groups = Array.ConvertAll(products, product => product.Group),
-                Versions = Array.ConvertAll(products, product => product.Version),
-            },
-            cancellation);
-    }
+    /// <summary>Returns the products that were stored by a release that kept fewer facts.</summary>
+    public Task<List<string>> ListIncompleteAsync(CancellationToken cancellation) => database.QueryAsync<string>(
+        "select product_id from products where content_version < version", null, cancellation);
 
     /// <summary>Every product, by id.</summary>
     public async Task<IReadOnlyList<CatalogueProduct>> ListAsync(CancellationToken cancellation)
     {
         const string Sql = """
-            select product_id, name, brand, category, price, active, group_id
+            select product_id, version, name, brand, category, price, currency, active, group_id, group_name,
+                other_categories, attributes, convert_to(details::text, 'UTF8') as details, description_terms
             from products
             order by product_id collate "C"
             """;

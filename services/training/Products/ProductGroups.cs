@@ -1,3 +1,5 @@
+using Ecom.Recommendation.Products;
+
 namespace Ecom.Training.Products;
 
 /// <summary>Maps variants to their parents, so that a model learns about an article rather than its sizes.</summary>

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Replay;
-using Ecom.Training.Products;
 
 namespace Ecom.Training.Tasks;
 

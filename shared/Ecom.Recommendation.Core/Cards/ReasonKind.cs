@@ -19,6 +19,7 @@ internal enum ReasonKind
     RecentlyViewed,
     BuyAgain,
     GoesWith,
+    SimilarTo,
     BoughtTogether,
     PopularInSegment,
     NewArrival,

@@ -8,10 +8,13 @@ namespace Ecom.Recommendation.Cards;
 /// <summary>A reason in one language, encoded as JSON apart from its values.</summary>
 internal sealed partial class ReasonTemplate(string key, string text)
 {
-    // Several texts share the code "seen".
-    private readonly byte[] _start = Encoding.UTF8.GetBytes(key.Split('_') is ["seen", var action]
-        ? $"{{\"code\":\"seen\",\"action\":\"{action}\",\"text\":\""
-        : $"{{\"code\":\"{key}\",\"text\":\"");
+    // Several texts share a code, because programs choose their own texts by the codes that they know.
+    private readonly byte[] _start = Encoding.UTF8.GetBytes(key.Split('_') switch
+    {
+        ["seen", var action] => $"{{\"code\":\"seen\",\"action\":\"{action}\",\"text\":\"",
+        ["similar", "to"] => "{\"code\":\"goes_with\",\"substitute\":true,\"text\":\"",
+        _ => $"{{\"code\":\"{key}\",\"text\":\"",
+    });
 
     private readonly (string Text, byte[] Escaped)[] _parts =
         [.. Placeholder().Split(text).Where(part => part.Length > 0).Select(part => (part, ProductCard.Escape(part)))];

@@ -24,8 +24,10 @@ internal sealed class ReasonTexts
         _languages = [.. own.Keys.Union(_builtIn.Keys).Select(language => (language, Enum.GetValues<ReasonKind>()
             .Select(kind => new ReasonTemplate(GetKey(kind), GetText(language, GetKey(kind)))).ToArray()))];
 
+        // A shop's own text for the code goes_with covers substitutes too, unless they have one of their own.
         string GetText(string language, string key) =>
             own.GetValueOrDefault(language)?.GetValueOrDefault(key)
+            ?? (key == "similar_to" ? own.GetValueOrDefault(language)?.GetValueOrDefault("goes_with") : null)
             ?? _builtIn.GetValueOrDefault(language)?[key]
             ?? GetText(Languages.GetFallback(language) ?? DefaultLanguage, key);
     }

@@ -77,9 +77,9 @@ internal sealed class FieldTest
 
     private static FieldTest? Create(
         Expression value, string operation, bool isNegated, IReadOnlyList<Expression> operands) =>
-        FilterField.From(value) is { Kind: not FieldKind.Price } field
+        FilterField.From(value) is { IsNumber: false } field
         && (operands[0] is TextLiteral or NumberLiteral or BooleanLiteral
-            || FilterField.From(operands[0]) is { Kind: not FieldKind.Price })
+            || FilterField.From(operands[0]) is { IsNumber: false })
             ? new FieldTest(field, operation, isNegated, operands)
             : null;
 

@@ -37,7 +37,8 @@ internal static class FilterChecker
         Message = error.Code switch
         {
             "unknown-feature" => $"There is no field '{text.Substring(error.Offset, error.Length)}'. Use id, group, "
-                + "name, brand, category, price, attribute(\"name\") or option(\"name\"). Put texts in double quotes.",
+                + "name, brand, category, price, rating, rating_count, attribute(\"name\") or option(\"name\"). "
+                + "Put texts in double quotes.",
             "unknown-function" => $"{error.Message} To read an attribute, write attribute(\"name\").",
             _ => error.Message,
         },

@@ -96,7 +96,7 @@ internal sealed class FilterExpression
         List<string> key = [Text];
         foreach (var field in Fields.Where(one => one.IsOfPage))
         {
-            key.Add(field.Kind == FieldKind.Price ? $"{page?.Price}" : "");
+            key.Add(field.IsNumber ? $"{field.GetNumber(new(null, page))}" : "");
             for (var position = 0; field.GetNext(new(null, page), ref position) is { IsEmpty: false } value;)
             {
                 key.Add(value.ToString());

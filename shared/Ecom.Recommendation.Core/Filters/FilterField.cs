@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using Ecom.Recommendation.Products;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Syntax;
@@ -13,6 +14,8 @@ internal enum FieldKind
     Brand,
     Category,
     Price,
+    Rating,
+    RatingCount,
     Attribute,
 }
 
@@ -25,11 +28,14 @@ internal sealed record FilterField(FieldKind Kind, bool IsOfPage, string Attribu
         from prefix in new[] { "", PagePrefix }
         from kind in Enum.GetValues<FieldKind>()
         where kind != FieldKind.Attribute
-        select (prefix + kind.ToString().ToLowerInvariant(), new FilterField(kind, prefix.Length > 0))).ToDictionary();
+        let name = JsonNamingPolicy.SnakeCaseLower.ConvertName(kind.ToString())
+        select (prefix + name, new FilterField(kind, prefix.Length > 0))).ToDictionary();
 
     /// <summary>The types of all fields except attributes, whose types follow from their use.</summary>
     public static IEnumerable<KeyValuePair<string, RuleType>> Types => _named.Select(one =>
-        KeyValuePair.Create(one.Key, one.Value.Kind == FieldKind.Price ? RuleType.Number : RuleType.Text));
+        KeyValuePair.Create(one.Key, one.Value.IsNumber ? RuleType.Number : RuleType.Text));
+
+    public bool IsNumber => Kind is FieldKind.Price or FieldKind.Rating or FieldKind.RatingCount;
 
     /// <summary>Returns the field that a part of an expression names, or null.</summary>
     public static FilterField? From(Expression part) => part switch
@@ -49,9 +55,13 @@ internal sealed record FilterField(FieldKind Kind, bool IsOfPage, string Attribu
         : bool.TryParse(text, out var flag) ? flag ? 1 : 0
         : double.NaN;
 
-    public double GetNumber(in FilterSubject subject) => Kind == FieldKind.Price
-        ? (IsOfPage ? subject.Page : subject.Product)?.Price ?? double.NaN
-        : ParseNumber(GetText(subject));
+    public double GetNumber(in FilterSubject subject) => (Kind, IsOfPage ? subject.Page : subject.Product) switch
+    {
+        (FieldKind.Price, { Price: { } price }) => price,
+        (FieldKind.Rating, { Owner.Group.Rating: { } rating }) => rating.Mean,
+        (FieldKind.RatingCount, { } product) => product.Owner?.Group.Rating?.Count ?? 0,
+        _ => ParseNumber(GetText(subject)),
+    };
 
     /// <summary>Returns the first value, which is empty if it is missing.</summary>
     public ReadOnlySpan<char> GetText(in FilterSubject subject)

@@ -96,7 +96,35 @@ internal sealed class Catalogue
             _groups, affected, product => product.Group == product && product.Facts.Master is not null);
         SetListed(SortedProducts.Update(_listed, changed, _ => true));
         _groupingVersion += isRegrouped ? 1 : 0;
-        _version++;
+        Interlocked.Increment(ref _version);
+    }
+
+    /// <summary>Replaces all ratings. Those of variants are added up for their group.</summary>
+    public void SetRatings(IEnumerable<(string ProductId, int Count, double Sum)> totals)
+    {
+        var ratings = totals.GroupBy(one => GetGroupId(one.ProductId)).ToDictionary(
+            all => all.Key, all => new ProductRating(all.Sum(one => one.Count), all.Sum(one => one.Sum)));
+        foreach (var (id, product) in _products)
+        {
+            if (ratings.GetValueOrDefault(id) is var rating && rating != product.Rating)
+            {
+                product.Rating = rating;
+                Interlocked.Increment(ref _version);
+            }
+        }
+    }
+
+    /// <summary>Sets <see cref="Product.FirstSeenAt"/> of the products that are known.</summary>
+    public void SetFirstSeen(IEnumerable<(string ProductId, DateTime At)> times)
+    {
+        foreach (var (id, at) in times)
+        {
+            if (Find(id) is { } product && product.FirstSeenAt != at)
+            {
+                product.FirstSeenAt = at;
+                Interlocked.Increment(ref _version);
+            }
+        }
     }
 
     // Variants repeat most of their text. The pool lasts for one batch, so it never holds on to outdated values.
@@ -105,6 +133,7 @@ internal sealed class Catalogue
         return master with
         {
             ProductId = product.Id,
+            Owner = product,
             Ancestry = product.Facts.Master?.Ancestry,
             Name = Share(master.Name)!,
             Brand = Share(master.Brand),

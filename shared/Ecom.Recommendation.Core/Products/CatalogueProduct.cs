@@ -1,3 +1,6 @@
+using System.Text;
+using System.Text.Json.Serialization;
+using Ecom.Contracts.Catalogue;
 using Ecom.Shops.Cleaning;
 
 namespace Ecom.Recommendation.Products;
@@ -5,10 +8,12 @@ namespace Ecom.Recommendation.Products;
 /// <summary>The product data that recommendations use.</summary>
 internal sealed record CatalogueProduct
 {
+    private const string Separator = ", ";
+
     public required string ProductId { get; init; }
 
     /// <summary>Increases with each change of the product.</summary>
-    public required long Version { get; init; }
+    public long Version { get; init; }
 
     public required string Name { get; init; }
 
@@ -29,6 +34,13 @@ internal sealed record CatalogueProduct
 
     /// <summary>The <see cref="ProductDetails"/> as UTF-8 JSON; null until an upgrade has filled it.</summary>
     public byte[]? Details { get; init; }
+
+    /// <summary>The result of <see cref="Terms.FromDescription"/>; null if an earlier release stored it.</summary>
+    public int[]? DescriptionTerms { get; init; }
+
+    /// <summary>The product that has this entry. It is not stored, but set by <see cref="Catalogue"/>.</summary>
+    [JsonIgnore]
+    public Product? Owner { get; init; }
 
     public string? ImageUrl { get; init; }
 
@@ -66,6 +78,29 @@ internal sealed record CatalogueProduct
     /// <summary>Whether it can be shown, ignoring its availability dates.</summary>
     public bool CanBeSold => Active && Stock is not 0 && !SoldOut;
 
+    /// <summary>Returns what a message says about the product itself, without its stock and its times.</summary>
+    public static CatalogueProduct From(ProductChanged product) => new()
+    {
+        ProductId = product.ProductId,
+        Version = product.Version,
+        Name = product.Name,
+        Brand = product.Brand,
+        Category = product.Category,
+        OtherCategories = product.Categories?.Skip(1).ToArray() ?? [],
+        GroupId = product.Group,
+        GroupName = product.GroupName,
+        Details = Encoding.UTF8.GetBytes(ProductDetails.Serialize(product)),
+        DescriptionTerms = Terms.FromDescription(product.Description),
+        Price = product.Price?.BaseAmount,
+        Currency = product.Price?.BaseCurrency,
+        Active = product.Active,
+        Attributes =
+        [
+            .. (product.Attributes?.AsEnumerable() ?? []).Concat(product.Options?.AsEnumerable() ?? [])
+                .SelectMany(one => GetValues(one.Value).Select(value => $"{one.Key}:{value}")),
+        ],
+    };
+
     /// <summary>Returns whether the id is that of its parent, or of a parent further up.</summary>
     public bool IsUnder(string id) => GroupId == id || Ancestry?.OuterIds.Contains(id) is true;
 
@@ -82,4 +117,8 @@ internal sealed record CatalogueProduct
 
         return CategoryPath.IsWithinAny(Category, categories);
     }
+
+    // Ingestion joins multiple values into one string. A product with the sizes S and M must match each of them.
+    private static IEnumerable<string> GetValues(string text) =>
+        text.Contains(Separator, StringComparison.Ordinal) ? text.Split(Separator).Prepend(text) : [text];
 }

@@ -11,7 +11,7 @@ internal static partial class ConfidentialAttributes
     public static string Describe(string name) =>
         $"The attribute \"{name}\" is confidential, because its name suggests a cost, a margin or the stock.";
 
-    [GeneratedRegex(@"\P{L}+|(?<=\p{Ll})(?=\p{Lu})")]
+    [GeneratedRegex(@"[^\p{L}\p{M}]+|(?<=\p{Ll})(?=\p{Lu})")]
     private static partial Regex WordBreak();
 
     // These describe the product or what the customer pays. The rest of a name is still checked.
@@ -22,6 +22,7 @@ internal static partial class ConfidentialAttributes
         | \b(paper|card|cover|film)\ stock\b | ^(is\ |back\ )?(in|en|low|out\ of)\ stock$ | ^op\ voorraad$
         | \b(pack(age)?|box|case|carton|bundle|set|(min|max)(imum)?(\ order|\ sale)?)\ qty\b
         | \bqty\ (per|step|increments?)\b | \b(page|print|ruled)\ margins?\b | \bnon\ ?profit
+        | [库庫]存(状态|狀態) | 在庫状[況態]
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
     private static partial Regex PublicPhrases();
@@ -35,6 +36,8 @@ internal static partial class ConfidentialAttributes
         | price\ ?(purchase|buy|supplier) | on\ ?hand | (quantity|units)\ ?available | available\ ?quantity
         | einkauf | einstand | ekpreis | deckungsbeitrag | bestand\b | inkoop | kostprijs | voorraad
         | \b(achat|revient|compra|acquisto|giacenza|existencias)\b
+        | 成本 | ([进進][货貨]?|采购|採購|批[发發]|供[货貨]|出[厂廠])[单單]?[价價] | 毛利 | 利[润潤] | [库庫]存
+        | 原価 | 仕入 | 卸[値価] | 粗利 | 利益 | 在庫 | 원가 | 마진 | 재고 | ต้นทุน | ราคาทุน | กำไร | สต[็๊]อก
         """,
         RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
     private static partial Regex Names();

@@ -54,6 +54,12 @@ internal sealed class Product(string id, int number)
     /// <summary>The recent orders of this very variant.</summary>
     public float Sales { get; set; }
 
+    /// <summary>The ratings of all variants, or null if there are none. Only a group has them.</summary>
+    public ProductRating? Rating { get; set; }
+
+    /// <summary>The end of the day of this very product's first view or order, in UTC, or else the maximum.</summary>
+    public DateTime FirstSeenAt { get; set; } = DateTime.MaxValue;
+
     /// <summary>Whether its group is one of the few most popular products.</summary>
     public bool IsPopular
     {
@@ -154,7 +160,7 @@ internal sealed class ProductFacts
 
     /// <summary>The <see cref="OptionCode"/> of each option and attribute of a variant.</summary>
     public int[] OptionCodes => field ??=
-        Master is { GroupId: not null } master ? Array.ConvertAll(master.Attributes, OptionCode.From) : [];
+        Master is { GroupId: not null } master ? OptionCode.FromAll(master.Attributes) : [];
 
     /// <summary>Caches the search terms of this very variant, once a search has found its group.</summary>
     public uint[]? SearchTerms { get; set; }

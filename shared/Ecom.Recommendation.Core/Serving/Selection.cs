@@ -25,6 +25,7 @@ internal static class Selection
     {
         var isDiverse = placement.Diversity > 0;
         var diversity = new Diversity(placement.Diversity, isDiverse ? GetDeviation(candidates) : 0);
+        PoorRatings.Demote(candidates, placement);
         var ranked = Math.Min(places.Length, candidates.Length);
         var rotation = (float)placement.Rotation;
         var diversified = isDiverse ? Math.Min(shown, ranked) : 0;

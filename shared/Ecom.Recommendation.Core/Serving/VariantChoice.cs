@@ -1,5 +1,4 @@
 using Ecom.Recommendation.Cards;
-using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Visitors;
@@ -97,7 +96,8 @@ internal readonly struct VariantChoice(RuleSet rules, bool isKnown, DateTimeOffs
     // A search for "red dress" finds the group, but only its red variants match. Newer searches count more.
     private static float MatchSearches(ProductFacts facts, VisitorActivity activity)
     {
-        var terms = facts.SearchTerms ??= facts.Master is { } master ? ProductText.GetTerms(master) : [];
+        var terms = facts.SearchTerms ??=
+            facts.Master is { } master ? new ProductAnalyser().GetSearchTerms(master) : [];
         var score = 0f;
         for (var at = 0; at < activity.TermCount; at++)
         {

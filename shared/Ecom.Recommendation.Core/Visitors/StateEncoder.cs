@@ -1,7 +1,6 @@
 using Ecom.Algorithms.Repurchase;
 using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Visitors;

@@ -33,7 +33,7 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.FillAsync("Customer id", "nobody/at all");
         await tab.SeeAsync("This list is not personal");
         await tab.Page.GetByLabel("Placement", new() { Exact = true }).SelectOptionAsync("product");
-        await tab.SeeAsync("Goes with");
+        await Expect(tab.Page.GetByText("Similar to").Or(tab.Page.GetByText("Goes with")).First).ToBeVisibleAsync();
     }
 
     [Fact]

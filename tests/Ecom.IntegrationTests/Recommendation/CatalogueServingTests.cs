@@ -95,7 +95,7 @@ public sealed class CatalogueServingTests(CatalogueServingTests.Shop shop) : ICl
     [Fact]
     public async Task A_draft_from_before_the_upgrade_arrives_when_it_is_activated()
     {
-        using var migration = new StreamReader(typeof(Catalogue).Assembly
+        using var migration = new StreamReader(typeof(CatalogueStore).Assembly
             .GetManifestResourceStream("Ecom.Recommendation.Migrations.057_stored_drafts.sql")!);
         var store = shop.Host.Service.Services.GetRequiredService<CatalogueStore>();
         var now = new DateTime(2025, 6, 1, 0, 0, 0, DateTimeKind.Utc);

@@ -118,7 +118,7 @@ public sealed class ProductCardTests(Backends backends) : IClassFixture<Backends
     [Fact]
     public async Task An_upgraded_shop_keeps_relaxing_its_parameters_and_gets_the_details_of_its_products()
     {
-        using var migration = new StreamReader(typeof(Catalogue).Assembly
+        using var migration = new StreamReader(typeof(CatalogueStore).Assembly
             .GetManifestResourceStream("Ecom.Recommendation.Migrations.045_product_cards.sql")!);
         await using var connection = await _host.ConnectAsync();
         await connection.ExecuteAsync($"""
@@ -126,6 +126,7 @@ public sealed class ProductCardTests(Backends backends) : IClassFixture<Backends
             drop table installation;
             update placements set settings = settings - 'strict';
             {await migration.ReadToEndAsync()}
+            alter table installation add lacks_descriptions boolean not null default false;
             """);
         await PutAsync("reload", """{"sources": ["popular"]}""");
         await PutAsync("own", """{"sources": ["popular"]}""");

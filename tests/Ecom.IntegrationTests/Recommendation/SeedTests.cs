@@ -65,6 +65,6 @@ public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(["tree", "tree", "tree", null], response.Items.Select(item => item.Reason.ProductId));
         var why = await host.Ops.GetStringAsync(
             "/v1/recommendations/explain?placement=product&cart=tree&productId=ball");
-        Assert.Contains("\"text\":\"Goes with Product tree\"", why, StringComparison.Ordinal);
+        Assert.Contains("\"text\":\"Similar to Product tree\"", why, StringComparison.Ordinal);
     }
 }

@@ -37,6 +37,56 @@ public sealed class ContentListsTests
         Assert.Equal(expected, Format(lists.Search(Terms.FromQuery(query))));
     }
 
+    [Theory]
+    [InlineData("牛肉", "")]
+    [InlineData("花生", "")]
+    [InlineData("茶", "桂花乌龙茶")]
+    [InlineData("茶叶", "桂花乌龙茶")]
+    [InlineData("红裙", "印花半身裙")]
+    [InlineData("裙子", "印花半身裙")]
+    [InlineData("请问你们有没有适合夏天穿的半身裙", "印花半身裙")]
+    [InlineData("ｉＰａｄ", "iPad10充电器")]
+    [InlineData("暖かいコートが欲しい", "ウールコート")]
+    [InlineData("ﾌﾞﾗﾝｹｯﾄ", "綿のブランケット")]
+    [InlineData("スカート", "")]
+    [InlineData("ジャケットの", "")]
+    [InlineData("อยากได้กาแฟ", "เมล็ดกาแฟคั่ว")]
+    [InlineData("รองเท้า", "รองเท้าวิ่งผู้ชาย")]
+    [InlineData("กางเกง", "")]
+    public void Words_are_found_in_languages_without_spaces(string query, string expected)
+    {
+        const string Names = "牛仔外套 桂花乌龙茶 印花半身裙 iPad10充电器 ウールコート 綿のブランケット เมล็ดกาแฟคั่ว รองเท้าวิ่งผู้ชาย";
+        var lists = Create([.. Names.Split(' ').Select(name => Product(name))]);
+
+        Assert.Equal(expected, Format(lists.Search(Terms.FromQuery(query))));
+    }
+
+    [Theory]
+    [InlineData("vegan", "a")]
+    [InlineData("tent", "tent")]
+    [InlineData("steel", "a b")]
+    [InlineData("camping", "b")]
+    [InlineData("strong nbsp 250 true example", "")]
+    [InlineData("generous secret", "")]
+    public void A_search_reads_public_attributes_and_prefers_names_to_descriptions(string query, string expected)
+    {
+        var lists = Create(
+            Product("a") with
+            {
+                Attributes = ["vegan:true", "material:Steel", "weight:250", "margin:generous", "pdf:https://example"],
+                Details = """{"options": {"unit cost": "secret"}}"""u8.ToArray(),
+            },
+            Product("b") with
+            {
+                Name = "Steel peg",
+                Attributes = ["vegan:false"],
+                DescriptionTerms = Terms.FromDescription("For <strong>camping</strong>&nbsp;in a tent"),
+            },
+            Product("tent"));
+
+        Assert.Equal(expected, Format(lists.Search(Terms.FromQuery(query))));
+    }
+
     [Fact]
     public void Only_products_that_joined_the_range_recently_are_new()
     {
@@ -50,6 +100,7 @@ public sealed class ContentListsTests
             Product("cap-M", minute: 60) with { GroupId = "cap" },
             Product("old", minute: 60) with { AvailableFrom = _start.AddDays(-31) },
             Product("sold-before", minute: 60) with { AddedAt = _start.AddDays(-90) },
+            Product("undated") with { AddedAt = null, ReceivedAt = null },
             Product("announced", minute: 60) with { AvailableFrom = _start.AddDays(35) },
         ]);
         Assert.Equal("cap new dated", Format(lists.NewArrivals));

@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Recommendation;
+using Ecom.Recommendation.Products;
 using Ecom.Testing;
 using Ecom.Training.Products;
 
@@ -30,20 +31,36 @@ public sealed class ColdProductTests
         Assert.DoesNotContain("gone-0", model.ItemIds);
     }
 
-    [Fact]
-    public void Product_attributes_are_brand_category_levels_price_band_and_name_words()
+    [Theory]
+    [InlineData("brand", true)]
+    [InlineData("category", true)]
+    [InlineData("price", true)]
+    [InlineData("far price", false)]
+    [InlineData("name", true)]
+    [InlineData("Chinese name", true)]
+    [InlineData("grape", true)]
+    [InlineData("margin", false)]
+    [InlineData("description", true)]
+    public void A_model_finds_products_similar_that_share_a_public_fact(string fact, bool expected)
     {
-        var product = new CatalogueProduct
-        {
-            ProductId = "1", Name = "Red MUG, red 'n big", Brand = " Acme ", Category = "Home / Kitchen", Price = 1_000,
-            Active = true,
-        };
+        string[] ids = ["a", "b", "c"];
+        var catalogue = ids.Select(id => new CatalogueProduct { ProductId = id, Name = id + id, Active = true })
+            .Select((product, at) => at == 2 ? product : fact switch
+            {
+                "brand" => product with { Brand = at == 0 ? "Acme" : "ACME" },
+                "category" => product with { Category = $"Home / Room {at}" },
+                "price" => product with { Price = 1_000 + (400 * at) },
+                "far price" => product with { Price = 1_000 + (600 * at) },
+                "name" => product with { Name = at == 0 ? "Red MUG" : "Blue mugs" },
+                "Chinese name" => product with { Name = at == 0 ? "羊毛围巾" : "格子围巾" },
+                "description" => product with { DescriptionTerms = Terms.FromDescription("Aged in oak") },
+                _ => product with { Attributes = [$"{fact}:same"] },
+            });
 
-        Assert.Equal(
-            ["brand:acme", "category:home", "category:home / kitchen", "price:17", "word:red", "word:mug", "word:big"],
-            product.Attributes());
-        Assert.Equal(product.Attributes().ToArray()[3], (product with { Price = 1_400 }).Attributes().ToArray()[3]);
-        Assert.DoesNotContain("price:17", (product with { Price = 1_600 }).Attributes());
+        var scores = new float[ids.Length];
+        ContentSimilarity.Fit(ContentFeatures.CreateMatrix([.. catalogue], ids)!, ids).Similar(0, scores);
+
+        Assert.Equal((expected, 0), (scores[1] > 0, scores[2]));
     }
 
     private static CatalogueProduct Product(string id, int taste) =>

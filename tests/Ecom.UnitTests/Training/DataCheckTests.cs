@@ -1,6 +1,6 @@
+using Ecom.Recommendation.Products;
 using Ecom.Training.Data;
 using Ecom.Training.DataChecks;
-using Ecom.Training.Products;
 using Ecom.Training.Tasks;
 using static Ecom.UnitTests.Training.FashionFeed;
 

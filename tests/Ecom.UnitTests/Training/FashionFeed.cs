@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Ecom.Recommendation.Products;
 using Ecom.Simulator;
 using Ecom.Simulator.Fashion;
 using Ecom.Training.Data;
-using Ecom.Training.Products;
 
 namespace Ecom.UnitTests.Training;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Ecom.Recommendation.Products;
 using Ecom.Training.Data;
-using Ecom.Training.Products;
 using Ecom.Training.Tasks;
 using Ecom.Training.Trainers;
 

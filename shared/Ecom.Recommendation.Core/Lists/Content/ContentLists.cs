@@ -26,7 +26,7 @@ internal sealed class ContentLists(Catalogue catalogue, ListSettings settings)
     public bool IsInModel(Product product) =>
         (_isInModel, product.Group.Number) is var (all, number) && number < all.Length && all[number];
 
-    /// <summary>Returns the products with the most similar category, name, brand and price, best first.</summary>
+    /// <summary>Returns the products with the most similar category, texts, attributes and price, best first.</summary>
     public RankedProduct[] GetSimilar(Product product) => GetSimilar(product, _available);
 
     /// <summary>Like <see cref="GetSimilar(Product)"/>, among the new products that the model does not know.</summary>
@@ -35,7 +35,7 @@ internal sealed class ContentLists(Catalogue catalogue, ListSettings settings)
     public RankedProduct[] Search(ReadOnlySpan<uint> terms) => _available.Search(terms);
 
     public bool HasTerm(Product product, uint term) =>
-        FindEntry(product.Group) is { } entry && entry.Text.All.AsSpan().Contains(term);
+        FindEntry(product.Group) is { } entry && entry.Text.Terms.Contains(term);
 
     /// <summary>Brings the lists up to date. Only one thread may call it at a time.</summary>
     public void Update(ServedModel? model, DateTimeOffset now)
@@ -68,13 +68,13 @@ internal sealed class ContentLists(Catalogue catalogue, ListSettings settings)
     // Only the groups that have changed are read again.
     private Entry?[] ReadTexts(Product[] groups)
     {
-        var (entries, categories) = (new Entry?[catalogue.Count], new Dictionary<string, uint[]>());
+        var (entries, analyser) = (new Entry?[catalogue.Count], new ProductAnalyser());
         foreach (var group in groups)
         {
             var (old, facts, variants) = (FindEntry(group), group.Facts, group.Variants);
             entries[group.Number] = old is not null && old.Facts == facts && old.Variants == variants
                 ? old
-                : new Entry(facts, variants, ProductText.Create(group, old?.Text, categories));
+                : new Entry(facts, variants, ProductText.Create(group, old?.Text, analyser));
         }
 
         return entries;
@@ -89,7 +89,8 @@ internal sealed class ContentLists(Catalogue catalogue, ListSettings settings)
     // A product's page can be opened before the next update.
     private RankedProduct[] GetSimilar(Product product, TermIndex index) => product.Facts.Master is null
         ? []
-        : index.GetSimilar(FindEntry(product.Group)?.Text ?? ProductText.Create(product.Group, null, []), _available);
+        : index.GetSimilar(
+            FindEntry(product.Group)?.Text ?? ProductText.Create(product.Group, null, new()), _available);
 
     private Entry? FindEntry(Product group) =>
         _entries is var all && group.Number < all.Length ? all[group.Number] : null;

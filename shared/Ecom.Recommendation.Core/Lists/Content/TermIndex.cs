@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Lists.Content;
 
@@ -14,7 +15,14 @@ internal sealed class TermIndex
 
     // These limit the number of products that one query compares.
     private const int MaxSimilarCandidates = 300;
+    private const int MaxDetailCandidates = 100;
     private const int MaxSearchCandidates = 2_000;
+
+    // In a large catalogue, only the first words of each description lead to a product. This bounds the memory.
+    private const int MaxDescriptionPostings = 2_000_000;
+
+    private const float DescriptionWeight = 0.5f;
+    private const float UniqueTermWeight = 0.2f;
 
     // A similar price alone does not reach it.
     private const float MinSimilarity = 0.3f;
@@ -30,17 +38,25 @@ internal sealed class TermIndex
     public TermIndex(ProductText[] texts)
     {
         Texts = texts;
-        _postings = new ulong[texts.Sum(text => text.All.Length)];
+        var maxWords = MaxDescriptionPostings / Math.Max(1, texts.Length);
+        _postings = new ulong[texts.Sum(text => text.Terms.All.Length - GetLeftOut(text).Length)];
         var count = 0;
         foreach (var (at, text) in texts.Index())
         {
-            foreach (var term in text.All)
+            var leftOut = GetLeftOut(text);
+            foreach (var term in text.Terms.All)
             {
-                _postings[count++] = ((ulong)term << 32) | (uint)at;
+                if (!leftOut.Contains(term))
+                {
+                    _postings[count++] = ((ulong)term << 32) | (uint)at;
+                }
             }
         }
 
         Array.Sort(_postings);
+
+        ReadOnlySpan<uint> GetLeftOut(ProductText text) =>
+            text.Terms.Description.AsSpan(Math.Min(maxWords, text.Terms.Description.Length));
     }
 
     public ProductText[] Texts { get; }
@@ -69,7 +85,11 @@ internal sealed class TermIndex
 
     private Result FindMatches(uint[] terms)
     {
-        var matches = Match(terms, this, MaxSearchCandidates);
+        var described = Array.ConvertAll(terms, ProductTerms.InDescription);
+        var query = new Query(
+            terms, [.. terms.Select((term, at) => GetWeight(Count(term) > 0 ? term : described[at]))]);
+        var matches = FindCandidates(terms, MaxSearchCandidates).Union(FindCandidates(described, MaxSimilarCandidates))
+            .ToDictionary(at => at, at => query.GetShare(Texts[at].Terms, DescriptionWeight));
         var min = MinShareOfBestMatch * matches.Values.DefaultIfEmpty().Max();
         return new Result(terms, Rank(matches.Where(one => one.Value >= min).Select(one => (one.Key, one.Value))));
     }
@@ -77,17 +97,26 @@ internal sealed class TermIndex
     private Result FindSimilar(ProductText seed, TermIndex catalogue)
     {
         var (facts, scored) = (seed.Group.Facts, new List<(int, float)>());
-        foreach (var (at, share) in Match(seed.Traits, catalogue, MaxSimilarCandidates))
+        var traits = catalogue.Weigh(seed.Terms.Traits);
+        var attributes = catalogue.WeighShared(seed.Terms.Attributes);
+        var description = catalogue.WeighShared(seed.Terms.Description);
+        var candidates = FindCandidates(traits.Terms, MaxSimilarCandidates)
+            .Union(FindCandidates(attributes.Terms, MaxDetailCandidates))
+            .Union(FindCandidates(description.Terms, MaxDetailCandidates));
+        foreach (var at in candidates.Where(at => Texts[at].Group != seed.Group))
         {
-            var other = Texts[at].Group.Facts;
-            var isSameKind = facts.Category == 0 || other.Category == 0
-                ? share >= 0.25f
-                : facts.Category == other.Category || share >= 0.5f;
-            var similarity = facts.SimilarityTo(other);
-            if (Texts[at].Group != seed.Group && (isSameKind || similarity >= MinSimilarity))
+            var (other, terms) = (Texts[at].Group.Facts, Texts[at].Terms);
+            var (share, similarity) = (traits.GetShare(terms), facts.SimilarityTo(other));
+            var details = attributes.GetShare(terms) + (DescriptionWeight * description.GetShare(terms));
+
+            // Details order the products of a kind, but a shared colour does not make a kettle like a dress.
+            var lacksCategory = facts.Category == 0 || other.Category == 0;
+            var isSameKind = lacksCategory ? share >= 0.25f : facts.Category == other.Category || share >= 0.5f;
+            if (isSameKind || similarity + (lacksCategory ? details : 0) >= MinSimilarity)
             {
                 var bonus = OrderBonus * (1 - ((float)at / Texts.Length));
-                scored.Add((at, (isSameKind ? SameKindScore : 0) + ((similarity + share + bonus) / 4)));
+                var score = (similarity + share + details + bonus) / 4;
+                scored.Add((at, isSameKind ? SameKindScore + score : Math.Min(score, 0.99f * SameKindScore)));
             }
         }
 
@@ -100,37 +129,65 @@ internal sealed class TermIndex
             .Select(one => new RankedProduct(Texts[one.At].Group, one.Score)),
     ];
 
-    // Returns the share of the terms' weight that each product has, starting with those that have the rarest term.
-    private Dictionary<int, float> Match(uint[] terms, TermIndex catalogue, int maxCandidates)
-    {
-        // A term that every product has weighs almost nothing, even in a tiny catalogue.
-        var all = Math.Max(2, catalogue.Texts.Length) + 0.1f;
-        var weights = Array.ConvertAll(terms, term => MathF.Log(all / Math.Max(2, catalogue.GetPostings(term).Length)));
+    private Query Weigh(uint[] terms) => new(terms, Array.ConvertAll(terms, GetWeight));
 
-        // The constant keeps the share low if all terms are common.
-        var (total, shares) = (1 + weights.Sum(), new Dictionary<int, float>());
-        foreach (var term in terms.OrderBy(term => GetPostings(term).Length))
+    // A term of only one product, such as its barcode, must not drown those that it shares with others.
+    private Query WeighShared(uint[] terms) =>
+        new(terms, Array.ConvertAll(terms, term => GetWeight(term) * (Count(term) > 1 ? 1 : UniqueTermWeight)));
+
+    // A term that every product has weighs almost nothing, even in a tiny catalogue.
+    private float GetWeight(uint term) => MathF.Log((Math.Max(2, Texts.Length) + 0.1f) / Math.Max(2, Count(term)));
+
+    // Starts with the products that have the rarest term. Each term may fill half of the remaining places.
+    private HashSet<int> FindCandidates(uint[] terms, int max)
+    {
+        var found = new HashSet<int>();
+        foreach (var term in terms.OrderBy(Count))
         {
             var postings = GetPostings(term);
-            foreach (var posting in postings[..Math.Min(postings.Length, (maxCandidates - shares.Count) / 2)])
+            foreach (var posting in postings[..Math.Min(postings.Length, (max - found.Count) / 2)])
             {
-                var at = (int)(uint)posting;
-                ref var share = ref CollectionsMarshal.GetValueRefOrAddDefault(shares, at, out var isKnown);
-                for (var index = 0; !isKnown && index < terms.Length; index++)
-                {
-                    share += Texts[at].All.AsSpan().Contains(terms[index]) ? weights[index] / total : 0;
-                }
+                found.Add((int)(uint)posting);
             }
         }
 
-        return shares;
+        return found;
     }
+
+    private int Count(uint term) => GetPostings(term).Length;
 
     private ReadOnlySpan<ulong> GetPostings(uint term)
     {
         var first = Array.BinarySearch(_postings, (ulong)term << 32);
         var end = ~Array.BinarySearch(_postings, ((ulong)term << 32) | uint.MaxValue);
         return _postings.AsSpan((first < 0 ? ~first : first)..end);
+    }
+
+    private sealed record Query(uint[] Terms, float[] Weights)
+    {
+        // The constant keeps the share low if all terms are common.
+        private readonly float _total = 1 + Weights.Sum();
+
+        /// <summary>Returns the share of the weight that a product has, from 0 to 1.</summary>
+        /// <param name="product">The product.</param>
+        /// <param name="inDescription">The factor for a term that only its description has.</param>
+        public float GetShare(ProductTerms product, float inDescription = 0)
+        {
+            var sum = 0f;
+            for (var at = 0; at < Terms.Length; at++)
+            {
+                if (product.Contains(Terms[at]))
+                {
+                    sum += Weights[at];
+                }
+                else if (inDescription > 0 && product.Contains(ProductTerms.InDescription(Terms[at])))
+                {
+                    sum += inDescription * Weights[at];
+                }
+            }
+
+            return sum / _total;
+        }
     }
 
     private sealed record Result(object Key, RankedProduct[] Products);
