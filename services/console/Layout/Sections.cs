@@ -73,22 +73,21 @@ internal static class Sections
             new("Overview", "/customer-reports", Access.View),
             new("Customers", "/customers", Access.Customers),
             new("Audiences", "/audiences", Access.View),
+            new("Mailings", "/audiences/mailings", Access.Marketing) { Group = "Audiences" },
             new("Campaigns", "/campaigns", Access.View)),
         new(
             "Recommendations",
             Icons.Material.Outlined.AutoAwesome,
             new("Preview", "/recommendations", Access.Merchandising),
+            new("Ranking", "/recommendations/ranking", Access.Merchandising) { Group = "Preview" },
             new("Placements", "/recommendations/placements", Access.View),
-            new("Ranking", "/recommendations/ranking", Access.Merchandising),
-            new("Mailings", "/recommendations/mailings", Access.Marketing),
-            new("Experiments", "/recommendations/experiments", Access.View),
-            new("Results", "/recommendations/results", Access.View)),
+            new("Results", "/recommendations/results", Access.View) { Group = "Placements" },
+            new("Experiments", "/recommendations/experiments", Access.View)),
 
         new(
             "Models",
             Icons.Material.Outlined.Insights,
             new("Models", "/models", Access.View),
-            new("Training runs", "/runs", Access.View),
             new("Features", "/features", Access.View)),
 
         new(

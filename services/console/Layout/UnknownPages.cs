@@ -9,6 +9,8 @@ internal static class UnknownPages
         ["/fraud/delivery"] = "/settings/alert-delivery",
         ["/fraud/holds"] = "/settings/legal-holds",
         ["/fraud/baselines"] = "/fraud/rules",
+        ["/recommendations/mailings"] = "/audiences/mailings",
+        ["/runs"] = "/models",
     };
 
     public static void UseNotFoundPage(this WebApplication app) => app.Use(static (context, next) =>
@@ -20,7 +22,10 @@ internal static class UnknownPages
         }
 
         context.Response.Redirect(
-            _moved.TryGetValue(context.Request.Path, out var path) ? path + context.Request.QueryString : "/not-found");
+            FindNewPath(context.Request.Path) is { } path ? path + context.Request.QueryString : "/not-found");
         return Task.CompletedTask;
     });
+
+    private static string? FindNewPath(PathString former) =>
+        _moved.GetValueOrDefault(former) ?? (former.StartsWithSegments("/runs") ? $"/models{former}" : null);
 }

@@ -33,7 +33,9 @@ public sealed record ModelVersion(
     string Verdict,
     TrainingData DataSet,
     DateTimeOffset TrainedAt,
-    string[] Aliases)
+    string[] Aliases,
+    Replay? Replay,
+    BlendMember[]? Members)
 {
     public bool IsChampion => Aliases.Contains("champion");
 
@@ -45,6 +47,9 @@ public sealed record ModelVersion(
             ? this with { Metrics = metrics, Baselines = other.Baselines, DataSet = other.DataSet }
             : this;
 }
+
+/// <summary>A method of a blend, with its share from 0 to 1.</summary>
+public sealed record BlendMember(string Method, double Share, bool IsNeural);
 
 /// <summary>The data that a run read.</summary>
 public sealed record TrainingData(long Rows, string Checksum, DateTimeOffset From, DateTimeOffset To);
@@ -69,7 +74,7 @@ public sealed record TrainingRun(
     DateTimeOffset? StartedAt,
     DateTimeOffset? EndedAt)
 {
-    public string Address => $"/runs/{RunId}";
+    public string Address => $"/models/runs/{RunId}";
 }
 
 /// <summary>The result of one check of a run's data.</summary>

@@ -39,8 +39,10 @@ internal static class ModelText
 
     public static string Trainer(string name) => name switch
     {
-        "als" or "vae" or "ncf" => name.ToUpperInvariant(),
+        "als" or "vae" or "ncf" or "ease" => name.ToUpperInvariant(),
         "item-knn" => "Item kNN",
+        "user-knn" => "User kNN",
+        "rp3beta" => "RP3beta",
         _ => Format.Words(name),
     };
 

@@ -41,6 +41,7 @@ public sealed record PreviewProduct(
     string Name,
     string? Category,
     long? Price,
+    string? ImageUrl,
     JsonObject? Attributes,
     string Source,
     Reason Reason,

@@ -1,11 +1,14 @@
 namespace Ecom.Console.Sessions;
 
 /// <summary>Sets the security headers that restrict pages to the console's own resources and forbid framing.</summary>
+/// <remarks>
+/// Product pictures are the exception. The browser loads them, so that no service requests a catalogue's addresses.
+/// </remarks>
 internal static class SecurityHeaders
 {
     private const string Pages =
         "default-src 'none'; script-src 'self'; style-src 'self'; style-src-attr 'unsafe-inline'; "
-        + "img-src 'self' data:; font-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'self'; "
+        + "img-src 'self' data: https:; font-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'self'; "
         + "frame-ancestors 'none'";
 
     // The API reference page is configured by an inline script.

@@ -139,7 +139,7 @@ internal sealed class OpenWork(ServiceApi api, CurrentUser user, Format format)
         var models = await api.Training($"v1/models").GetAsync<ModelSummary[]>(cancellation);
         return [.. models.Where(model => model.StoppedRunId is not null).Select(model => new WorkItem(
             $"Repair the data of the {model.Name} model",
-            $"/runs/{model.StoppedRunId}",
+            $"/models/runs/{model.StoppedRunId}",
             null,
             "A data check has stopped its training"))];
     }

@@ -66,6 +66,9 @@ internal sealed record PreviewProduct
     /// <summary>The price in minor units of the base currency, if it is known.</summary>
     public long? Price { get; init; }
 
+    /// <summary>The address of the product's picture, if it has one.</summary>
+    public string? ImageUrl { get; init; }
+
     /// <summary>The attributes that the placement returns, or null if it lists none.</summary>
     public JsonElement? Attributes { get; init; }
 

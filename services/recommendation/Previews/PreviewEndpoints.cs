@@ -104,6 +104,7 @@ internal static class PreviewEndpoints
             Name = item.Name ?? item.ProductId,
             Category = master?.Category,
             Price = master?.Price,
+            ImageUrl = item.ImageUrl,
             Attributes = item.Attributes,
             Source = item.Source,
             Reason = item.Reason,

@@ -125,7 +125,7 @@ public sealed class PagesTests(ConsoleFixture console) : IClassFixture<ConsoleFi
         var policy = Assert.Single(response.Headers.GetValues("Content-Security-Policy"));
         Assert.Contains("default-src 'none'", policy, StringComparison.Ordinal);
         Assert.Contains("frame-ancestors 'none'", policy, StringComparison.Ordinal);
-        Assert.DoesNotMatch("http|(?<!style-src-attr ')unsafe", policy);
+        Assert.DoesNotMatch("(?<!img-src 'self' data: )http|(?<!style-src-attr ')unsafe", policy);
         Assert.Equal("nosniff", Assert.Single(response.Headers.GetValues("X-Content-Type-Options")));
         Assert.DoesNotContain("://", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }

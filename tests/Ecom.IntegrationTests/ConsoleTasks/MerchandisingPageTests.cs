@@ -140,11 +140,63 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
     }
 
     [Fact]
+    public async Task The_preview_shows_the_pictures_that_the_browser_may_load()
+    {
+        const string Secure = "https://localhost/vase.svg";
+        string[] urls = [Secure, $"{Shop.Console}icon.svg", "http://localhost/vase.svg"];
+        foreach (var (index, url) in urls.Index())
+        {
+            var product = new { name = "Vase", brand = Placement, price = 5, image_url = url };
+            await Shop.WithKey("importer").PutAsync("ingestion", $"/v1/products/{Placement}-{index}", product);
+        }
+
+        var settings = new { sources = new[] { "catalogue" }, filter = $"brand == \"{Placement}\"" };
+        await Api.PutAsync(Service, $"/v1/placements/{Placement}", settings);
+        await Eventually.ReadAsync(PreviewAsync, items => items.Count == urls.Length);
+        await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/not-found");
+        var file = Path.Combine(Repository.Root, "services", "console", "wwwroot", "icon.svg");
+        await tab.Page.RouteAsync(Secure, route => route.FulfillAsync(new() { Path = file }), new() { Times = 1 });
+
+        await tab.GoToAsync($"/recommendations?placement={Placement}&visitor=new");
+
+        await Expect(tab.Page.GetByRole(AriaRole.Article)).ToHaveCountAsync(urls.Length);
+        var loaded = await tab.Page.Locator("article img").EvaluateAllAsync<string[]>(
+            "all => Promise.all(all.map(picture => picture.decode().then(() => picture.src)))");
+        Assert.Equal(urls[..2].Order(), loaded.Order());
+    }
+
+    [Fact]
+    public async Task A_new_experiment_needs_only_a_placement_a_change_and_a_goal()
+    {
+        var earlier = new { Placement, owner = "test", arms = new[] { new { name = "a" }, new { name = "b" } } };
+        await Api.PutAsync(Service, $"/v1/experiments/{Placement}-test-1", earlier);
+        await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/recommendations/experiments");
+        await Expect(tab.Page.Locator(".tabs a")).ToHaveTextAsync(["Preview", "Placements", "Experiments"]);
+        await tab.Button("New experiment").ClickAsync();
+        await Expect(tab.Dialog.Locator("input, select, textarea")).ToHaveCountAsync(3);
+
+        await tab.Dialog.GetByLabel("Change to test").SelectOptionAsync("Trending first");
+        await tab.Dialog.GetByLabel("Placement", new() { Exact = true }).SelectOptionAsync(Placement);
+        await tab.Dialog.GetByLabel("Goal").SelectOptionAsync("buy");
+        await tab.CheckLayoutAsync("new-experiment");
+        await Expect(tab.Dialog.GetByLabel("Change to test")).ToHaveValueAsync("Trending first");
+        await tab.SubmitAsync();
+
+        await Expect(tab.Button("Start")).ToBeVisibleAsync();
+        var plan = (await Api.GetAsync(Service, $"/v1/experiments/{Placement}-test-2"))["plan"]!;
+        var variant = plan["arms"]![1]!["settings"]!;
+        Assert.Equal(("buy", 5), ((string?)plan["metric"], (int)variant["count"]!));
+        Assert.Equal(["trending", "popular"], variant["sources"]!.AsArray().GetValues<string>());
+        Assert.Null(plan["arms"]![0]!["settings"]);
+    }
+
+    [Fact]
     public async Task A_merchandiser_runs_an_experiment_and_applies_the_winner()
     {
         await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/recommendations/experiments");
         await tab.CheckLayoutAsync("experiments");
         await tab.Button("New experiment").ClickAsync();
+        await tab.Button("Show all options", tab.Dialog).ClickAsync();
         await tab.FillAsync("Name", $"Short {Placement}", tab.Dialog);
         await tab.Dialog.GetByLabel("Placement", new() { Exact = true }).SelectOptionAsync(Placement);
         await Expect(tab.Dialog.GetByLabel("Product count")).ToHaveValueAsync("5");
@@ -186,7 +238,7 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.SeeAsync("Credited revenue by day");
         await tab.CheckLayoutAsync("recommendation-results");
 
-        await tab.Row("Home").GetByRole(AriaRole.Link).ClickAsync();
+        await tab.Link("Home", tab.Card("By placement")).ClickAsync();
         await tab.SeeAsync("Product of the month");
         await Expect(tab.Page.Locator("main button")).ToHaveTextAsync(["Export CSV"]);
         await tab.GoToAsync("/recommendations/placements/unknown");
