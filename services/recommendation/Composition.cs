@@ -58,6 +58,9 @@ internal static class Composition
 
         // Handlers never block, so they can run on the thread that read the request without a thread switch.
         builder.Services.Configure<SocketTransportOptions>(sockets => sockets.UnsafePreferInlineScheduling = true);
+
+        // While this logger is on at any level, each request gets a logging scope. Log lines keep their trace ids.
+        builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         builder.Services.AddOptions<RecommendationOptions>()
             .BindSettings(RecommendationOptions.Section).ValidateDataAnnotations().ValidateOnStart();
 

@@ -129,6 +129,9 @@ internal sealed class RecommendationOptions
     [Range(0, 1_000)]
     public int SamplesPerSecond { get; init; } = 5;
 
+    /// <summary>Whether responses are published as RecommendationsServed. Default true.</summary>
+    public bool PublishResponses { get; init; } = true;
+
     /// <summary>The number of days that placement metrics are retained. Default 400.</summary>
     [Range(8, 3_650)]
     public int MetricDays { get; init; } = 400;

@@ -73,13 +73,16 @@ public static class ServiceDefaults
     {
         app.UseRoutingWithIds();
         app.UseExceptionHandler();
-        app.UseStatusCodePages();
-        app.UseCors();
-        useBeforeKeys?.Invoke(app);
-        app.UseAuthentication();
-        var limit = app.Services.GetRequiredService<ClientRateLimiter>();
-        app.Use(next => context => limit.EnforceAsync(context, next));
-        app.UseAuthorization();
+        app.UseWhen(context => context.Request.Headers.Origin.Count > 0, fromPages => fromPages.UseCors());
+        app.UseShortPathAround(() =>
+        {
+            app.UseStatusCodePages();
+            useBeforeKeys?.Invoke(app);
+            app.UseAuthentication();
+            var limit = app.Services.GetRequiredService<ClientRateLimiter>();
+            app.Use(next => context => limit.EnforceAsync(context, next));
+            app.UseAuthorization();
+        });
         app.Use(ServiceKeys.EnforceAsync);
         app.UsePublicPort();
         app.UseMiddleware<QueryParameters>();

@@ -66,11 +66,12 @@ internal sealed class ResponseStore(
         }
 
         await ErasureLock.ShareAsync(connection, cancellation);
-        OutboxMessage[] messages =
-        [
-            .. ToMessages(responses).Select(message => new OutboxMessage(Guid.CreateVersion7(), message)),
-        ];
-        await outbox.AddAsync(connection, messages, cancellation);
+        if (options.Value.PublishResponses)
+        {
+            var messages = ToMessages(responses).Select(message => new OutboxMessage(Guid.CreateVersion7(), message));
+            await outbox.AddAsync(connection, [.. messages], cancellation);
+        }
+
         await CountAsync(connection, responses, cancellation);
         var shown = NewlyShown(responses);
         await RecordShownAsync(connection, shown, cancellation);
@@ -132,9 +133,9 @@ internal sealed class ResponseStore(
 
         return [.. responses
             .Where(response => DateOnly.FromDateTime(response.Id.ServedAt.UtcDateTime) == _recordedDay)
-            .SelectMany(response => response.Message.ProductIds.Select(product => (response.Id.Slice, product)))
-            .Where(one => !_recorded.Contains(one))
-            .Distinct()];
+            .GroupBy(response => response.Id.Slice, response => response.Message.ProductIds)
+            .SelectMany(slice => slice.SelectMany(ids => ids).Distinct(), (slice, product) => (slice.Key, product))
+            .Where(one => !_recorded.Contains(one))];
     }
 
     private async Task RecordShownAsync(

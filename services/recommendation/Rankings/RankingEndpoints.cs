@@ -28,6 +28,7 @@ internal static class RankingEndpoints
                 + "that cannot be ranked come last, and `unranked` says why. The scopes ops and merchandising only get "
                 + "previews, and view gets them only for an unknown visitor.")
             .RequireScope(Scopes.Read, Scopes.Collect, Scopes.Recommend, Scopes.View, Scopes.Merchandising, Scopes.Ops)
+            .WithShortPath()
             .AllowPages();
 
     private static async Task<IResult> RankProducts(

@@ -24,6 +24,7 @@ internal static class BatchEndpoints
                 + "level is a default for all placements. A placement that fails has an `error` and does not affect "
                 + "the others. Each placement counts as one request for rate limits.")
             .RequireScope(Scopes.Read, Scopes.Collect, Scopes.Recommend, Scopes.View)
+            .WithShortPath()
             .AllowPages();
 
     private static async Task<IResult> GetRecommendationBatch(

@@ -24,6 +24,7 @@ internal static class RecommendationEndpoints
                 + "excludes it from metrics. The scope view only gets previews for an unknown visitor.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read, Scopes.Collect, Scopes.Recommend, Scopes.View)
+            .WithShortPath()
             .AllowPages();
         app.MapGet("/v1/recommendations/explain", ExplainRecommendation)
             .WithName(nameof(ExplainRecommendation))
@@ -40,6 +41,7 @@ internal static class RecommendationEndpoints
             .WithSummary("Returns products that are related to a product.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read, Scopes.Collect, Scopes.Recommend, Scopes.View)
+            .WithShortPath()
             .AllowPages();
     }
 

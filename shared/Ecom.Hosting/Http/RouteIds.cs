@@ -2,6 +2,7 @@ using Ecom.Shops.Cleaning;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Routing;
 
 namespace Ecom.Hosting.Http;
 
@@ -54,6 +55,11 @@ internal static class RouteIds
 
     private static Task DecodeValuesAsync(HttpContext context, RequestDelegate next)
     {
+        if (context.GetEndpoint() is RouteEndpoint { RoutePattern.Parameters.Count: 0 })
+        {
+            return next(context);
+        }
+
         var values = context.Request.RouteValues;
         foreach (var (name, value) in values.ToArray())
         {

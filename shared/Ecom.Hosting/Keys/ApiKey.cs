@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
+using Microsoft.AspNetCore.Http;
 
 namespace Ecom.Hosting.Keys;
 
@@ -36,6 +37,10 @@ public sealed record ApiKey
     /// The principal for requests with this key. It is shared by all of them and must not be modified.
     /// </summary>
     internal ClaimsPrincipal Principal => field ??= new ClaimsPrincipal(new ClaimsIdentity(Claims(), ApiKeys.Scheme));
+
+    /// <summary>Returns the origin of a request if its pages may not use the key, and otherwise null.</summary>
+    internal string? FindRejectedOrigin(HttpRequest request) =>
+        Origins is not null && request.Headers.Origin is [{ } origin] && !Origins.Allow(origin) ? origin : null;
 
     private IEnumerable<Claim> Claims()
     {

@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Ecom.Hosting.Keys;
@@ -25,5 +26,8 @@ internal static class ApiKeyExtensions
         builder.Services.AddSingleton<ClientRateLimiter>();
         builder.Services.AddSingleton<VisitorRateLimiter>();
         builder.Services.AddPageAccess();
+
+        // Routing would otherwise insist that the middleware for authorisation and CORS has seen every request.
+        builder.Services.Configure<RouteOptions>(routes => routes.SuppressCheckForUnhandledSecurityMetadata = true);
     }
 }

@@ -37,7 +37,7 @@ internal sealed class ApiKeyHandler(
             return Task.FromResult(AuthenticateResult.Fail("Unknown key."));
         }
 
-        if (key.Origins is { } origins && Request.Headers.Origin is [{ } origin] && !origins.Allow(origin))
+        if (key.FindRejectedOrigin(Request) is { } origin)
         {
             _rejectedOrigin = origin;
             return Task.FromResult(AuthenticateResult.Fail("Pages of this origin may not use the key."));
@@ -66,7 +66,7 @@ internal sealed class ApiKeyHandler(
         return base.HandleChallengeAsync(properties);
     }
 
-    private static string? PresentedKey(HttpRequest request)
+    public static string? PresentedKey(HttpRequest request)
     {
         if (request.Headers.TryGetValue("X-Api-Key", out var header) && header.Count == 1)
         {

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
+using System.Text.Json.Nodes;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Recommendations;
+using Ecom.Hosting.Keys;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -59,6 +61,35 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
         Assert.All(heard, one => Assert.Equal(("recommendation", 3), (one.Model, one.Version)));
         Assert.Equal(_hour, heard.First().From);
         Assert.Equal(_hour.AddHours(1), heard.First().To);
+    }
+
+    [Theory]
+    [InlineData(true, 3)]
+    [InlineData(false, 0)]
+    public async Task Responses_are_counted_whether_or_not_they_are_published(bool publish, int published)
+    {
+        var clock = new SetClock(_hour);
+        await using var shop = await RecommendationHost.StartAsync(
+            backends, clock, publish ? [] : [("Recommendation:PublishResponses", "false")]);
+        var heard = new ConcurrentQueue<RecommendationsServed>();
+        var sentinel = new Sentinel();
+        await shop.Service.Services.GetRequiredService<IBusControl>().ConnectReceiveEndpoint("test-served", queue =>
+        {
+            sentinel.AddTo(queue);
+            queue.Handler<RecommendationsServed>(context =>
+            {
+                heard.Enqueue(context.Message);
+                return Task.CompletedTask;
+            });
+        }).Ready;
+
+        await ServeAsync(shop, clock.Now, responses: 3, clicked: 1);
+        await sentinel.WaitAsync(shop.Service);
+
+        using var http = shop.Service.CreateClient(Scopes.View);
+        var days = JsonNode.Parse(await http.GetStringAsync("/v1/metrics/placements"))!.AsArray();
+        Assert.Equal(3, (int)Assert.Single(days)!["answers"]!);
+        Assert.Equal(published, heard.Sum(message => message.Answers.Count));
     }
 
     // Records responses with two products of model 3, and one click on each of the first ones.
