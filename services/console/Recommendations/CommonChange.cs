@@ -10,13 +10,9 @@ internal sealed record CommonChange(string Title, PlacementSettings? Settings, l
     /// <param name="hasRules">Whether any active rule applies to it.</param>
     public static IEnumerable<CommonChange> List(PlacementSettings current, bool hasRules)
     {
-        foreach (var (source, label) in Labels.Sources.Where(one => one.Value != current.Sources.FirstOrDefault()))
+        foreach (var change in current.Mix ? ChangeMix(current) : ChangeOrder(current))
         {
-            yield return new($"{label} first", current with
-            {
-                Sources = [.. current.Sources.Prepend(source).Distinct()],
-                Fallback = [.. current.Fallback.Except([source])],
-            });
+            yield return change;
         }
 
         if (current.Diversity < 1)
@@ -40,4 +36,21 @@ internal sealed record CommonChange(string Title, PlacementSettings? Settings, l
             yield return new("No rules", Settings: null, Rules: []);
         }
     }
+
+    private static IEnumerable<CommonChange> ChangeOrder(PlacementSettings current) => Labels.Sources
+        .Where(source => source.Value != current.Sources.FirstOrDefault())
+        .Select(source => new CommonChange($"{source.Text} first", Prepend(source.Value, current)));
+
+    private static IEnumerable<CommonChange> ChangeMix(PlacementSettings current) => Labels.Sources
+        .Select(source => current.Sources.Contains(source.Value)
+            ? new CommonChange(
+                $"Without “{source.Text}”", current with { Sources = [.. current.Sources.Except([source.Value])] })
+            : new CommonChange($"{source.Text} first", Prepend(source.Value, current) with { Mix = false }))
+        .Where(change => change.Settings!.Sources.Length > 0);
+
+    private static PlacementSettings Prepend(string source, PlacementSettings current) => current with
+    {
+        Sources = [.. current.Sources.Prepend(source).Distinct()],
+        Fallback = [.. current.Fallback.Except([source])],
+    };
 }

@@ -43,6 +43,10 @@ internal static class Labels
 
     public static string Chain(IEnumerable<string> sources) => string.Join(" → ", sources.Select(Sources.Get));
 
+    /// <summary>Names the lists of a placement, without its fallback.</summary>
+    public static string Lists(PlacementSettings settings) =>
+        settings.Mix ? string.Join(" + ", settings.Sources.Select(Sources.Get)) : Chain(settings.Sources);
+
     /// <summary>Formats the value of a metric, which is an amount of money or a share.</summary>
     public static string Metric(this Format format, string metric, double value) =>
         metric == "revenue" ? format.Money(value) : Format.Percent(value, 1);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.Console.Recommendations;
 
 /// <summary>A place in the shop that shows recommendations.</summary>
@@ -25,6 +27,12 @@ public sealed record PlacementSettings
     public double Exploration { get; set; }
 
     public bool ExcludeBought { get; set; } = true;
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllowRepeats { get; set; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Mix { get; set; }
 
     public bool ExcludeSeen { get; set; } = true;
 

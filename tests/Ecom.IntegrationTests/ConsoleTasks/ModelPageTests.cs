@@ -171,6 +171,40 @@ public sealed class ModelPageTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task A_viewer_reads_the_replay_and_the_shares_of_a_blend()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/recommendations/results");
+        var champion = (int)(await _scientist.GetAsync("training", Recommender))["champion"]!;
+        var replay = (await _scientist.GetAsync("training", $"{Recommender}/versions/{champion}"))["replay"]!;
+        var rows = tab.Page.GetByRole(AriaRole.Table, new() { Name = "Replay" }).Locator("tbody tr");
+        await Expect(rows).ToHaveCountAsync(replay["rows"]!.AsArray().Count(row => $"{row!["targets"]}" == "all"));
+
+        // This shop is too small for every verdict, and a new blend would disturb its other tests.
+        await using var store = shop.ConsoleDatabase.CreateCommand("""
+            update training.versions
+            set settled = '{"blend": {"weights": [1, 3],
+                    "members": [{"kind": "ease", "parameters": {}}, {"kind": "next-item", "parameters": {}}]}}',
+                replay = jsonb_set(replay, '{rows}', jsonb_build_array(
+                    replay #> '{rows,0}' || '{"targets": "all", "verdict": "behind", "bestBaseline": "co-views",
+                        "served": {"hitRate": 0.25}, "baselines": {"co-views": {"hitRate": 0.4}},
+                        "gainLow": -0.2, "gainHigh": -0.1}',
+                    replay #> '{rows,0}' || '{"targets": "repeat", "verdict": "too-few"}'))
+            where model = 'recommendation' and version = 1
+            """);
+        await store.ExecuteNonQueryAsync();
+        await tab.GoToAsync("/models/recommendation?version=1");
+
+        await tab.SeeAsync("75.0%", tab.Row("Neural network"));
+        await Expect(rows.Locator("td")).ToContainTextAsync(["25.0%", "40.0%", "Ecom is worse"]);
+        await tab.SeeAsync("−20.0 to −10.0 points");
+        await tab.Page.GetByText("All figures").ClickAsync();
+        await tab.CheckLayoutAsync("replay");
+        await tab.Link("Bought again").ClickAsync();
+        await tab.SeeAsync("There were too few visitors to tell");
+        await Expect(rows).Not.ToContainTextAsync("%");
+    }
+
+    [Fact]
     public async Task The_export_of_a_training_set_is_audited()
     {
         await _scientist.PostAsync(
