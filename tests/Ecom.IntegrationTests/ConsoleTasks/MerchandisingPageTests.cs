@@ -1,3 +1,4 @@
+using Ecom.Cli.Infrastructure;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Playwright;
@@ -155,14 +156,21 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await Eventually.ReadAsync(PreviewAsync, items => items.Count == urls.Length);
         await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/not-found");
         var file = Path.Combine(Repository.Root, "services", "console", "wwwroot", "icon.svg");
-        await tab.Page.RouteAsync(Secure, route => route.FulfillAsync(new() { Path = file }), new() { Times = 1 });
+        await tab.Page.RouteAsync(
+            Secure, route => route.FulfillAsync(new() { Path = file, ContentType = "image/svg+xml" }));
 
         await tab.GoToAsync($"/recommendations?placement={Placement}&visitor=new");
 
         await Expect(tab.Page.GetByRole(AriaRole.Article)).ToHaveCountAsync(urls.Length);
         var loaded = await tab.Page.Locator("article img").EvaluateAllAsync<string[]>(
-            "all => Promise.all(all.map(picture => picture.decode().then(() => picture.src)))");
+            "all => Promise.all(all.map(picture => picture.decode().then(() => picture.src, () => 'broken')))");
+        await tab.Page.UnrouteAsync(Secure);
         Assert.Equal(urls[..2].Order(), loaded.Order());
+        foreach (var (index, _) in urls.Index())
+        {
+            var retired = new { name = "Vase", active = false };
+            await Shop.WithKey("importer").PutAsync("ingestion", $"/v1/products/{Placement}-{index}", retired);
+        }
     }
 
     [Fact]
@@ -183,7 +191,8 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.SubmitAsync();
 
         await Expect(tab.Button("Start")).ToBeVisibleAsync();
-        var plan = (await Api.GetAsync(Service, $"/v1/experiments/{Placement}-test-2"))["plan"]!;
+        var plan = (await Api.GetAsync(Service, "/v1/experiments")).AsArray()
+            .Single(one => $"{one!["name"]}" == $"{Placement}-test-2")!["plan"]!;
         var variant = plan["arms"]![1]!["settings"]!;
         Assert.Equal(("buy", 5), ((string?)plan["metric"], (int)variant["count"]!));
         Assert.Equal(["trending", "popular"], variant["sources"]!.AsArray().GetValues<string>());

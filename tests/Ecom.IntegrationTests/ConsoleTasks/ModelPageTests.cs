@@ -182,7 +182,7 @@ public sealed class ModelPageTests(DemoShop shop)
         // This shop is too small for every verdict, and a new blend would disturb its other tests.
         await using var store = shop.ConsoleDatabase.CreateCommand("""
             update training.versions
-            set settled = '{"blend": {"weights": [1, 3],
+            set settled = '{"blend": {"weights": [1, 3], "recency": 0, "ndcg": 0, "single": [],
                     "members": [{"kind": "ease", "parameters": {}}, {"kind": "next-item", "parameters": {}}]}}',
                 replay = jsonb_set(replay, '{rows}', jsonb_build_array(
                     replay #> '{rows,0}' || '{"targets": "all", "verdict": "behind", "bestBaseline": "co-views",
