@@ -77,7 +77,7 @@ internal sealed class PlacementReplay
     }
 
     // Lists such as new arrivals and trends state a fact. They don't try to predict the visitor's next product.
-    private static bool IsPrediction(Placement placement) =>
+    public static bool IsPrediction(Placement placement) =>
         placement is { IsClosed: false, Chain: [not ListSource.Trending, ..] };
 }
 

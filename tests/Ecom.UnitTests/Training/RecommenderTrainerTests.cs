@@ -71,7 +71,7 @@ public sealed class RecommenderTrainerTests
         var (result, _) = await InProcessTraining.RunAsync(
             "blend", StubDataSource.With(PlantedTastes.ToBody(visits)), Small("blend"), champion);
 
-        Assert.Equal(300, result.Metrics["customers"]);
+        Assert.Equal(100, result.Metrics["customers"]);
         Assert.True(result.Gain!.Value.Low > 0, $"{result.Gain}");
         Assert.Contains(result.Settled!.Blend!.Single, tried => tried.Config.Kind == "next-item");
     }

@@ -1,8 +1,10 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Algorithms.Recommendation.Tuning;
+using Ecom.Recommendation.Replay;
 using Ecom.Training.Data;
+using Ecom.Training.Products;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers.Recommenders;
@@ -13,7 +15,7 @@ namespace Ecom.Training.Trainers.Recommenders;
 /// </summary>
 /// <remarks>
 /// The model, its baselines and the champion's configuration serve the same held-back steps through the shop's
-/// placements, and are compared visitor by visitor.
+/// placements (see <see cref="PlacementReplay"/>), and are compared visitor by visitor.
 /// </remarks>
 internal abstract class RecommenderTrainer : Trainer
 {
@@ -112,6 +114,8 @@ internal abstract class RecommenderTrainer : Trainer
             Gain = task.Champion is null ? null : own.GainOver(champion),
             DataSet = history.DataSet with { Cut = test.Cut },
             Settled = tuned.Settled,
+            Replay = own.Result.Report,
+            Protocol = test.Protocol,
         };
     }
 
@@ -185,7 +189,7 @@ internal abstract class RecommenderTrainer : Trainer
     {
         var weights = options.Settled?.EventWeights;
         var model = trainer.Fit(test.Known.With(weights), options, test.Threads, cancellation);
-        var result = Rank(model, test.Steps.CreateCases(weights), test.Threads, cancellation);
+        var result = test.Replay.Run(model, weights, cancellation);
         return result.NdcgByVisitor.Length > 0 ? new Measured(result) : throw new TrainingException(
             $"Nothing to measure on: since {test.Cut:u} no visitor chose a second product. Import a longer history, "
             + "or raise testShare.");
@@ -210,31 +214,29 @@ internal abstract class RecommenderTrainer : Trainer
         }
 
         var cut = RecommenderData.From(history).FindCut(options.TestShare);
+        var shop = new ReplayShop
+        {
+            Events = history.Events,
+            ProductIds = history.Products,
+            Kinds = history.Kinds,
+            FirstCustomer = history.FirstCustomer,
+            Catalogue = new ProductGroups(task.Catalogue).Merge(),
+        };
+        shop = shop with { Placements = task.Placements ?? shop.Placements };
+        var placements = JsonSerializer.SerializeToUtf8Bytes(
+            shop.Placements.OrderBy(pair => pair.Key, StringComparer.Ordinal));
         return new HeldOut
         {
             Known = SelectKnown(history, cut) with { OnStage = onStage },
             Cut = cut,
-            Steps = new(RecommenderData.From(history).Liked(), options.TestShare, options.Seed),
+            Replay = new PlacementReplay(shop, cut, options.Seed),
+            Protocol = $"replay:{Convert.ToHexStringLower(SHA256.HashData(placements))}",
             Threads = task.Threads,
         };
     }
 
-    private static StepResult Rank(IRecommender model, ValidationSet cases, int threads, CancellationToken cancellation)
-    {
-        int[] rows = [.. Enumerable.Range(0, cases.Targets.UserCount)];
-        var lists = Ranking.All(model, cases.Histories, rows, cases.Excluded, 10, threads, cancellation);
-        var targets = Array.ConvertAll(rows, row => cases.Targets.GetItems(row).ToArray().ToHashSet());
-        return new StepResult(
-            Array.ConvertAll(rows, row => RankingMetrics.Ndcg(lists[row], targets[row], 10)),
-            rows.Sum(row => RankingMetrics.HitRate(lists[row], targets[row], 10)) / rows.Length,
-            rows.Sum(row => RankingMetrics.Recall(lists[row], targets[row], 10)) / rows.Length,
-            (double)lists.SelectMany(list => list).Distinct().Count() / model.ItemIds.Count);
-    }
-
-    private sealed record StepResult(double[] NdcgByVisitor, double HitRate, double Recall, double Coverage);
-
     /// <summary>A candidate's quality in the replay.</summary>
-    private sealed record Measured(StepResult Result)
+    private sealed record Measured(ReplayResult Result)
     {
         private readonly ConfidenceInterval _ndcg = SampleMean.Estimate(Result.NdcgByVisitor);
 
@@ -260,7 +262,9 @@ internal abstract class RecommenderTrainer : Trainer
 
         public required DateTimeOffset Cut { get; init; }
 
-        public required ValidationSplit Steps { get; init; }
+        public required PlacementReplay Replay { get; init; }
+
+        public required string Protocol { get; init; }
 
         public required int Threads { get; init; }
     }
