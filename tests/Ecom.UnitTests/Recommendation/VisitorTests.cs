@@ -89,10 +89,12 @@ public sealed class VisitorTests
 
         var activity = new VisitorState(value).Activity;
         Assert.Equal((recent, habit, term), (activity.GetRecent(0), activity.GetHabit(0), activity.GetTerm(0)));
+        var released = new VisitorActivity([.. value[..^4], .. value[^3..]]);
+        Assert.Equal((habit, false, true), (released.GetHabit(0), released.IsComplete, activity.IsComplete));
         Assert.Equal(0, new VisitorState(plain).Activity.Length);
 
         // Such a release drops the incomplete word, and searches all the others.
-        Assert.Equal(Interest.Wished, GetInterest(value[..^3], "q"));
+        Assert.Equal(Interest.Wished, GetInterest(value[..^4], "q"));
     }
 
     private static Interest? GetInterest(byte[] state, string product) =>

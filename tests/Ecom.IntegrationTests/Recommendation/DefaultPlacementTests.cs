@@ -1,0 +1,239 @@
+using Ecom.Algorithms.Evaluation;
+using Ecom.Algorithms.Recommendation;
+using Ecom.Algorithms.Repurchase;
+using Ecom.Contracts;
+using Ecom.Contracts.Behaviour;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Lists.BuyAgain;
+using Ecom.Recommendation.Lists.Content;
+using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Replay;
+using Ecom.Testing;
+using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
+
+namespace Ecom.IntegrationTests.Recommendation;
+
+/// <summary>Tests what the built-in placements learn from a shop, and that the replay serves the same lists.</summary>
+public sealed class DefaultPlacementTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+{
+    private const int FirstCustomer = 100;
+    private const int Purchase = 1;
+
+    private static readonly DateTimeOffset _now = ModelServer.PromotedAt;
+
+    private RecommendationHost _host = null!;
+
+    public async Task InitializeAsync() => _host = await RecommendationHost.StartAsync(backends, new SetClock(_now));
+
+    public async Task DisposeAsync() => await _host.DisposeAsync();
+
+    [Fact]
+    public async Task The_replay_and_http_requests_return_the_same_lists()
+    {
+        var shop = CreateShop();
+        var known = shop.Events.Where(one => one.At < _now).ToArray();
+        string[][] histories =
+            [.. known.GroupBy(one => one.User, one => shop.ProductIds[one.Item], (_, ids) => ids.Distinct().ToArray())];
+        await _host.SendCatalogueAsync(
+        [
+            .. shop.Catalogue.Select(one => RecommendationHost.Product(one.ProductId, null, one.Category, stock: null)),
+        ]);
+        foreach (var day in known.GroupBy(one => one.At.Date))
+        {
+            await SendAsync(shop, day);
+        }
+
+        await _host.PromoteAsync(histories);
+        await CountOrdersAsync();
+
+        using var artefact = new MemoryStream(ModelServer.Fit(histories).Bytes);
+        var outcomes = new PlacementReplay(shop, _now, seed: 1).Run(RecommenderFormat.Read(artefact), null, default)
+            .Outcomes;
+
+        var sent = _now;
+        foreach (var moment in outcomes.GroupBy(one => one.Case.Step.At))
+        {
+            await SendAsync(shop, shop.Events.Where(one => one.At >= sent && one.At < moment.Key));
+            _host.Clock!.Now = sent = moment.Key;
+            await CountDemandAsync();
+            await _host.Service.Services.GetRequiredService<ListUpdater>().BuildAsync(
+                [.. moment.Select(one => one.Case.Step.Visitor).Distinct()
+                    .Select(user => user < FirstCustomer ? $"a:{user}" : $"c:{user}")],
+                default);
+            foreach (var (one, served) in moment.Select(outcome => (outcome.Case, outcome.Served)))
+            {
+                var visitor = $"{(one.Step.Visitor < FirstCustomer ? "anonymousId" : "customerId")}={one.Step.Visitor}";
+                var query = $"placement={one.Placement.Name}&{visitor}&cart={Join(one.Anchors)}";
+                var response = await _host.QueryAsync(query);
+                Assert.Equal((query, Join(served)), (query, string.Join(',', response.Products)));
+            }
+        }
+
+        Assert.Equal(6, outcomes.DistinctBy(one => one.Case.Placement.Name).Count());
+        Assert.Equal(5, outcomes.DistinctBy(one => one.Case.Task).Count());
+
+        string Join(int[] items) => string.Join(',', items.Select(item => shop.ProductIds[item]));
+    }
+
+    [Fact]
+    public async Task One_browser_cannot_steer_popularity_or_start_a_trend()
+    {
+        await SendCatalogueAsync("old", "liked", "pushed", "sold");
+        await ViewAsync("early", "old", _now.AddDays(-10));
+        foreach (var number in Enumerable.Range(0, 12))
+        {
+            await ViewAsync($"browser-{number % 3}", "liked", _now);
+            await ViewAsync("pusher", "pushed", _now.AddMinutes(number % 2 == 0 ? -number : number), times: 10);
+            await _host.PublishAsync(RecommendationHost.Order(null, "buyer", _now, ("sold", 5)));
+        }
+
+        await CountDemandAsync();
+
+        var lists = _host.Service.Services.GetRequiredService<PopularLists>();
+        Assert.Equal([20, 3, 1], lists.Popular.Take(3).Select(one => one.Score));
+        Assert.Empty(lists.Trending);
+        Assert.Equal(["sold", "liked", "pushed", "old"], (await _host.QueryAsync("placement=home")).Products);
+        Assert.Equal(4, (await _host.QueryAsync("placement=home&anonymousId=pusher")).Items.Count);
+    }
+
+    [Fact]
+    public async Task What_customers_buy_again_returns_unless_the_shop_saved_its_own_placement()
+    {
+        await SendCatalogueAsync("candle", "coat", "vase");
+        foreach (var number in Enumerable.Range(0, 25))
+        {
+            await OrderAsync($"c{number}", daysAgo: 90, "candle", "coat");
+            await OrderAsync($"c{number}", daysAgo: 89 - (3 * number), "candle", "vase");
+        }
+
+        await OrderAsync("ann", daysAgo: 5, "candle", "coat");
+        await OrderAsync("bob", daysAgo: 0, "candle", "coat");
+        await CountOrdersAsync();
+
+        Assert.Equal(["candle", "vase"], (await _host.QueryAsync("placement=home&customerId=ann")).Products);
+        Assert.Equal(["vase"], (await _host.QueryAsync("placement=home&customerId=bob")).Products);
+        Assert.Equal(
+            ["candle"], (await _host.QueryAsync("placement=also-bought&productId=vase&customerId=ann")).Products);
+
+        await _host.PlaceAsync("home", new PlacementSettings { Sources = ["personal", "popular"] });
+        await _host.QueryAsync("placement=home&customerId=ann", response => response.Products is ["vase"]);
+    }
+
+    [Fact]
+    public async Task A_product_page_follows_the_visit()
+    {
+        await SendCatalogueAsync("lamp", "tent", "stove", "desk", "chair");
+        await _host.PromoteAsync(["lamp", "stove"], ["lamp", "chair"], ["tent", "stove"], ["desk", "chair"]);
+
+        foreach (var (viewed, expected) in new[] { ("tent", "stove"), ("desk", "chair") })
+        {
+            await ViewAsync(viewed, viewed, _now);
+            await _host.QueryAsync(
+                $"placement=product&productId=lamp&anonymousId={viewed}", page => page.Products[0] == expected);
+        }
+    }
+
+    [Fact]
+    public async Task A_cart_leads_with_a_complement_and_a_product_page_with_a_rival()
+    {
+        await SendCatalogueAsync("phone-a", "phone-b", "phone-c", "case");
+        string[] phones = ["phone-a", "phone-b", "phone-c"];
+        await _host.PromoteAsync(phones, phones, phones, ["phone-a", "case"]);
+
+        Assert.Equal(["case", "phone-b", "phone-c"], (await _host.QueryAsync("placement=cart&cart=phone-a")).Products);
+        Assert.Equal("phone-b", (await _host.QueryAsync("placement=product&productId=phone-a")).Products[0]);
+    }
+
+    // Customers order from ten products each, and browsers look around. The last of both are new after the cut.
+    private static ReplayShop CreateShop()
+    {
+        var random = new Random(1);
+        string[] ids = [.. Enumerable.Range(10, 40).Select(number => $"p{number}")];
+        var orders =
+            from daysAgo in new[] { 30, 19, 9, 8, 3, 0 }
+            from customer in Enumerable.Range(0, daysAgo == 0 ? 32 : 30)
+            from item in Enumerable.Range(0, 4).Select(_ => Choose(customer)).Distinct()
+            select new TimedInteraction(FirstCustomer + customer, item, _now.AddDays(0.05 - daysAgo), 5, Purchase);
+
+        // Each page is viewed twice, so the history is the same whether or not the newest view has arrived.
+        var views =
+            from minute in new[] { -3_000, -1_500, 0, 2 }
+            from browser in Enumerable.Range(0, minute < 0 ? 8 : 12)
+            let item = Choose(browser)
+            from again in Enumerable.Range(0, 2)
+            select new TimedInteraction(browser, item, _now.AddMinutes(minute + again));
+        return new ReplayShop
+        {
+            Events = [.. orders.Concat(views).OrderBy(one => one.At)],
+            ProductIds = ids,
+            Kinds = ["view", "purchase"],
+            FirstCustomer = FirstCustomer,
+            Catalogue = Array.ConvertAll(ids, id => new CatalogueProduct
+            {
+                ProductId = id,
+                Version = 1,
+                Name = $"Product {id}",
+                Category = $"Shelf {id[^1] % 3}",
+                Active = true,
+            }),
+        };
+
+        int Choose(int visitor) => (visitor % 4 * 10) + random.Next(10);
+    }
+
+    private async Task SendAsync(ReplayShop shop, IEnumerable<TimedInteraction> events)
+    {
+        foreach (var step in events.GroupBy(one => (User: $"{one.User}", one.At, one.Kind)))
+        {
+            var ((user, at, kind), ids) = (step.Key, step.Select(one => shop.ProductIds[one.Item]).ToArray());
+            await _host.PublishAsync(kind == Purchase
+                ? RecommendationHost.Order(user, null, at, [.. ids.Select(id => (id, 5L))])
+                : CreateViews(user, ids[0], at, times: 1));
+        }
+
+        await _host.ConsumedAsync();
+    }
+
+    private Task SendCatalogueAsync(params string[] ids) => _host.SendCatalogueAsync(
+        [.. ids.Select(id => RecommendationHost.Product(id, category: id.Split('-')[0], stock: null))]);
+
+    private Task OrderAsync(string customer, int daysAgo, params string[] ids) => _host.PublishAsync(
+        RecommendationHost.Order(customer, null, _now.AddDays(-daysAgo), [.. ids.Select(id => (id, 5L))]));
+
+    private async Task ViewAsync(string visitor, string product, DateTimeOffset at, int times = 1)
+    {
+        await _host.PublishAsync(CreateViews(visitor, product, at, times));
+        await _host.ConsumedAsync();
+    }
+
+    private static InteractionsRecorded CreateViews(string visitor, string id, DateTimeOffset at, int times) => new()
+    {
+        Interactions =
+        [
+            .. Enumerable.Range(0, times)
+                .Select(_ => RecommendationHost.Act(InteractionKind.ProductViewed, visitor, id, null, at)),
+        ],
+    };
+
+    private async Task CountOrdersAsync()
+    {
+        await CountDemandAsync();
+        await JobCycle.RunAsync<CoPurchaseJob>(_host.Service);
+        await JobCycle.RunAsync<CoPurchaseLoader>(_host.Service);
+        await JobCycle.RunAsync<ContentUpdater>(_host.Service);
+        await JobCycle.RunAsync<RepurchaseLoader>(_host.Service);
+        await _host.Service.Services.GetRequiredService<RepurchaseLoader>().EstimateAsync(default);
+    }
+
+    private async Task CountDemandAsync()
+    {
+        await _host.ConsumedAsync();
+        await JobCycle.RunAsync<PopularJob>(_host.Service);
+        await JobCycle.RunAsync<PopularLoader>(_host.Service);
+        await JobCycle.RunAsync<PopularProducts>(_host.Service);
+    }
+}

@@ -1,0 +1,81 @@
+using Ecom.Algorithms.Evaluation;
+using Ecom.Recommendation;
+using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Replay;
+
+namespace Ecom.UnitTests.Recommendation;
+
+/// <summary>Tests the replay's figures, and what placements learn, on shops whose right lists are known.</summary>
+public sealed class ReplayTests
+{
+    private static readonly DateTimeOffset _cut = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
+
+    [Theory]
+    [InlineData(60, "level")]
+    [InlineData(30, "too-few")]
+    public void Repeats_and_first_purchases_are_reported_apart(int customers, string verdict)
+    {
+        // Every week, each customer buys their own staple and a product that nobody has bought before.
+        var result = Replay(customers, (customer, week) => [customer, 500 + (5 * customer) + week]);
+
+        var rows = result.Report.Rows.Where(row => row.Placement == "home").ToDictionary(row => row.Targets);
+        Assert.Equal((1, 1, 0), (rows["repeat"].Served.HitRate, rows["all"].Served.Mrr, rows["first"].Served.HitRate));
+        Assert.Equal((customers, "own-products"), (rows["all"].Cases, rows["all"].BestBaseline));
+        Assert.Equal(10.0 / customers, rows["all"].Baselines["popular-28d"].HitRate, 6);
+        Assert.Equal(10.0 / customers, rows["all"].SignedOut!.HitRate, 6);
+        Assert.Equal(verdict, rows["all"].Verdict);
+    }
+
+    [Fact]
+    public void A_shop_with_rare_repeats_offers_nothing_that_was_bought()
+    {
+        // One customer in ten buys the first coat once more.
+        var result = Replay(300, (customer, week) =>
+            [((customer / 10) + (customer % 10 == 0 && week == 2 ? 0 : 7 * week)) % 30]);
+
+        Assert.NotEmpty(result.Outcomes);
+        Assert.All(
+            result.Outcomes, one => Assert.DoesNotContain(one.Case.History, past => one.Served.Contains(past.Item)));
+    }
+
+    [Theory]
+    [InlineData(2, true)]
+    [InlineData(28, false)]
+    public void Popularity_fades_as_fast_as_the_demand_of_the_shop_changes(int daysOnOffer, bool isFast)
+    {
+        var demand = new Demand(
+        [
+            .. Enumerable.Range(0, 20 * 28 / daysOnOffer).Select(number => new GroupDemand
+            {
+                ProductId = $"p{number}",
+                Ages = [.. Enumerable.Range(number / 20 * daysOnOffer, daysOnOffer)],
+                Weights = [.. Enumerable.Repeat(10f, daysOnOffer)],
+                WeekVisitors = 10,
+            }),
+        ]);
+
+        Assert.Equal(isFast ? 1 : 14, demand.LearnHalfLife(28));
+    }
+
+    [Fact]
+    public void The_replay_has_the_default_settings_of_the_service() =>
+        Assert.Equivalent(new RecommendationOptions().ToListSettings(), new ListSettings(), strict: true);
+
+    private static ReplayResult Replay(int customers, Func<int, int, int[]> order)
+    {
+        var shop = new ReplayShop
+        {
+            Events =
+            [
+                .. from week in Enumerable.Range(0, 5)
+                   from customer in Enumerable.Range(0, customers)
+                   from item in order(customer, week)
+                   select new TimedInteraction(customer, item, _cut.AddDays(7 * (week - 4))),
+            ],
+            ProductIds = [.. Enumerable.Range(1_000, 800).Select(number => $"p{number}")],
+            Kinds = ["purchase"],
+        };
+        return new PlacementReplay(shop, _cut, seed: 1).Run(model: null, eventWeights: null, default);
+    }
+}
