@@ -89,6 +89,8 @@ internal sealed record OffPolicyEstimation
             Support = found.MeanWeight,
             Refusal = target.Filter?.Text != current.Filter?.Text
                 ? "The effect of another filter cannot be estimated: run an experiment instead."
+                : target.Mix && !(current.Mix && target.Sources.SequenceEqual(current.Sources))
+                ? "The effect of another mix of lists cannot be estimated: run an experiment instead."
                 : FindProblem(samples, usable.Length, target.Sources.Except(current.Chain), found),
         };
     }
@@ -139,13 +141,16 @@ internal sealed record OffPolicyEstimation
     private static ResponseSample Reranked(ResponseSample sample, Placement target)
     {
         var order = target.Chain.Append(ListSource.Catalogue).Select(PlacementSources.GetName).Distinct().ToList();
+
+        // The sources of a mix keep their logged order.
+        var lastMixed = target.Mix ? target.Sources.Count - 1 : 0;
         return sample with
         {
             Candidates =
             [
                 .. sample.Candidates.Zip(sample.Sources)
                     .Where(pair => order.Contains(pair.Second))
-                    .OrderBy(pair => order.IndexOf(pair.Second))
+                    .OrderBy(pair => Math.Max(order.IndexOf(pair.Second), lastMixed))
                     .Select(pair => pair.First),
             ],
         };

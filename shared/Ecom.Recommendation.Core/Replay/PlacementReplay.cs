@@ -54,14 +54,10 @@ internal sealed class PlacementReplay
         IRecommender? model, IReadOnlyDictionary<string, double>? eventWeights, CancellationToken cancellation)
     {
         var outcomes = new List<ReplayOutcome>();
-        foreach (var (at, period) in _periods.Index())
+        _service.Promote(model is null ? null : new ModelWithIds(model, eventWeights));
+        foreach (var period in _periods)
         {
             _service.Apply(period.Lists);
-            if (at == 0)
-            {
-                _service.Promote(model is null ? null : new ModelWithIds(model, eventWeights));
-            }
-
             foreach (var outcome in period.Outcomes)
             {
                 cancellation.ThrowIfCancellationRequested();

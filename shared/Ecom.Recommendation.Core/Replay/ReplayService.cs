@@ -73,7 +73,6 @@ internal sealed class ReplayService
             CreatedAt = _cut,
         };
         _model = model is null ? null : new(generation, model, [.. model.ProductIds.Select(_catalogue.Intern)]);
-        _content.Update(_model, _cut);
         _values.Clear();
     }
 
@@ -82,6 +81,7 @@ internal sealed class ReplayService
         Array.ForEach(_catalogue.Ranked, product => (product.IsPopular, product.Rank) = (false, int.MaxValue));
         _popular.Replace(lists.Popular, lists.Trending);
         _popular.SetRanks(lists.Ranked);
+        _content.Update(_model, _cut);
     }
 
     /// <summary>Returns the items of the response.</summary>

@@ -58,8 +58,10 @@ public sealed class DefaultPlacementTests(Backends backends) : IClassFixture<Bac
         foreach (var moment in outcomes.GroupBy(one => one.Case.Step.At))
         {
             await SendAsync(shop, shop.Events.Where(one => one.At >= sent && one.At < moment.Key));
-            _host.Clock!.Now = sent = moment.Key;
             await CountDemandAsync();
+
+            // A later time makes the service index the products again, by their new popularity.
+            (sent, _host.Clock!.Now) = (moment.Key, moment.Key.AddSeconds(30));
             await _host.Service.Services.GetRequiredService<ListUpdater>().BuildAsync(
                 [.. moment.Select(one => one.Case.Step.Visitor).Distinct()
                     .Select(user => user < FirstCustomer ? $"a:{user}" : $"c:{user}")],
@@ -68,8 +70,7 @@ public sealed class DefaultPlacementTests(Backends backends) : IClassFixture<Bac
             {
                 var visitor = $"{(one.Step.Visitor < FirstCustomer ? "anonymousId" : "customerId")}={one.Step.Visitor}";
                 var query = $"placement={one.Placement.Name}&{visitor}&cart={Join(one.Anchors)}";
-                var response = await _host.QueryAsync(query);
-                Assert.Equal((query, Join(served)), (query, string.Join(',', response.Products)));
+                await _host.QueryAsync(query, response => string.Join(',', response.Products) == Join(served));
             }
         }
 

@@ -41,7 +41,8 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
             exclude = true,
         });
         var rule = (await made.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("number").GetInt64();
-        var ruled = await EstimateAsync(shop, new { rules = new[] { rule } });
+        var ruled = await EstimateAsync(
+            shop, new { settings = new { sources = new[] { "popular", "trending" } }, rules = new[] { rule } });
         Assert.Equal(0.5, ruled.Body.GetProperty("clickRate").GetDouble(), 0.001);
     }
 
@@ -59,6 +60,10 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
         Assert.Contains(
             "no data for similar",
             await RejectionAsync(shop, new { settings = new { sources = new[] { "similar" }, count = 1 } }),
+            StringComparison.Ordinal);
+        Assert.Contains(
+            "another mix",
+            await RejectionAsync(shop, new { settings = new { sources = new[] { "popular" }, mix = true } }),
             StringComparison.Ordinal);
         var wrong = await EstimateAsync(shop, new { settings = new { sources = new[] { "x" } }, rules = new[] { 7 } });
         Assert.Equal(HttpStatusCode.BadRequest, wrong.Status);

@@ -74,7 +74,8 @@ public sealed class VisitorListTests(Backends backends) : IClassFixture<Backends
         Assert.Equal("1 buy-again ", $"{why["position"]} {why["lists"]![0]!["list"]} {why["exclusion"]}");
 
         _host.Clock.Now = _now.AddDays(60);
-        Assert.DoesNotContain("roast-1", await GetAsync("home&customerId=c1"));
+        Assert.Empty(await GetAsync("buy-again&customerId=c1"));
+        Assert.Equal("bought", (await _host.QueryAsync("placement=home&customerId=c1")).Items[0].Reason.Code);
         await _host.PlaceAsync("again", new { sources = new JsonArray("personal"), excludeBought = false });
         Assert.Equal("roast-1", (await GetAsync("again&customerId=c1"))[0]);
     }

@@ -26,6 +26,7 @@ internal static class EvaluateCommand
     private static Command CreateGroup() => new("evaluate", Description)
     {
         Recommend(),
+        PlacementsCommand.Create(),
         Fraud(),
         ForecastCommand.Create(),
         InventoryCommand.Create(),

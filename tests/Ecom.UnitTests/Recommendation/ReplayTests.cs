@@ -1,4 +1,6 @@
+using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
+using Ecom.Lab.Commands;
 using Ecom.Recommendation;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
@@ -61,6 +63,28 @@ public sealed class ReplayTests
     [Fact]
     public void The_replay_has_the_default_settings_of_the_service() =>
         Assert.Equivalent(new RecommendationOptions().ToListSettings(), new ListSettings(), strict: true);
+
+    [Fact]
+    public async Task The_command_replays_a_file_of_views()
+    {
+        // Each visitor views one of 30 pairs, and those after the cut are all new.
+        var folder = Directory.CreateTempSubdirectory("ecom-replay-");
+        var (events, json) = (Path.Combine(folder.FullName, "events.csv"), Path.Combine(folder.FullName, "out.json"));
+        var lines =
+            from visitor in Enumerable.Range(0, 300)
+            from view in Enumerable.Range(0, 2)
+            select $"v{visitor},p{visitor % 30}-{view},{_cut.AddMinutes((2 * visitor) + view).ToUnixTimeSeconds()}.5";
+        await File.WriteAllLinesAsync(events, ["SessionId,ItemId,Time", .. lines]);
+
+        await PlacementsCommand.Create().Parse(["--events", events, "--trainer", "item-knn", "--json", json])
+            .InvokeAsync();
+
+        var report = JsonSerializer.Deserialize<ReplayReport>(
+            await File.ReadAllTextAsync(json), JsonSerializerOptions.Web);
+        folder.Delete(recursive: true);
+        var row = Assert.Single(report!.Rows, row => row.Placement == "product");
+        Assert.Equal((60, 1, 1), (row.Visitors, row.Served.Mrr, row.Baselines["co-views"].Mrr));
+    }
 
     private static ReplayResult Replay(int customers, Func<int, int, int[]> order)
     {

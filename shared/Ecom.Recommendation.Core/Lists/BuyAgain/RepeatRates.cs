@@ -26,6 +26,7 @@ internal sealed class RepeatRates
     private readonly float[] _rates = new float[PastPurchase.MaxTimes * _periodEnds.Length];
     private readonly Dictionary<int, Tally> _categories = [];
     private readonly Dictionary<Product, Tally> _groups = [];
+    private readonly float _shopRate;
 
     public RepeatRates(IReadOnlyList<IEnumerable<Purchase>> buyers, Catalogue catalogue)
     {
@@ -34,11 +35,14 @@ internal sealed class RepeatRates
             return;
         }
 
-        var cells = new Tally[_rates.Length];
+        var (cells, shop) = (new Tally[_rates.Length], default(Tally));
         foreach (var chance in buyers.SelectMany(GetChances))
         {
             cells[chance.Cell].Add(chance.IsRepeated, chance.Frequency);
+            shop.Add(chance.IsRepeated, chance.Frequency);
         }
+
+        _shopRate = shop.GetRatio(0, PeriodPrior);
 
         // A period with little evidence follows the one before it, or the same one after fewer purchases.
         for (var cell = 0; cell < cells.Length; cell++)
@@ -68,7 +72,8 @@ internal sealed class RepeatRates
         var categoryFactor = _categories.GetValueOrDefault(product.Group.Facts.Category).GetRatio(1, ProductPrior);
         var factor = _groups.GetValueOrDefault(product.Group).GetRatio(categoryFactor, ProductPrior);
         var rate = factor * _rates[GetCell(past, today)];
-        return rate < MinRate || factor < MinProductFactor ? 0 : Math.Min(1, rate * past.Frequency);
+        var isRare = Math.Min(rate, factor * _shopRate) < MinRate || factor < MinProductFactor;
+        return isRare ? 0 : Math.Min(1, rate * past.Frequency);
     }
 
     private static int GetCell(PastPurchase past, int today)
