@@ -1,6 +1,6 @@
 using Ecom.Contracts.Customers;
 using Ecom.Messaging;
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using MassTransit;
 

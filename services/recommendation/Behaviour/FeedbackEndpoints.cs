@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Hosting.Keys;
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using Ecom.Shops.Cleaning;
 using Microsoft.AspNetCore.Http.HttpResults;

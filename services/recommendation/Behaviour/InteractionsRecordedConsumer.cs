@@ -1,8 +1,9 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Hosting.Telemetry;
 using Ecom.Messaging;
-using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Refresh;
+using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Visitors;
 using Ecom.Shops.Cleaning;
 using MassTransit;

@@ -1,7 +1,7 @@
 using Ecom.Contracts.Orders;
 using Ecom.Messaging;
-using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using MassTransit;
 

@@ -1,7 +1,7 @@
 using Ecom.Contracts.Orders;
 using Ecom.Messaging;
-using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Visitors;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;

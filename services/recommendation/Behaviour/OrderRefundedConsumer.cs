@@ -1,6 +1,5 @@
 using Ecom.Contracts.Orders;
-using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Lists.BuyAgain;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using MassTransit;
 

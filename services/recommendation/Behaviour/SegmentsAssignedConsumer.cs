@@ -1,7 +1,7 @@
 using Ecom.Contracts.Profiles;
 using Ecom.Messaging;
-using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Refresh;
 using MassTransit;
 
 namespace Ecom.Recommendation.Behaviour;

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Visitors;
 

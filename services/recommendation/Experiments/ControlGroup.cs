@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 using Ecom.Recommendation.Placements;
-using Ecom.Recommendation.Serving;
+using Ecom.Recommendation.Requests;
 
 namespace Ecom.Recommendation.Experiments;
 

@@ -1,4 +1,5 @@
-using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Responses;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;

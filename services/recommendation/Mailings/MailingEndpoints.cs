@@ -1,8 +1,8 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Serving;
+using Ecom.Recommendation.Settings;
 using Ecom.Storage.Audit;
 
 namespace Ecom.Recommendation.Mailings;

@@ -2,7 +2,8 @@ using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Ecom.Recommendation.Experiments;
-using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Serving;
 using Microsoft.AspNetCore.WebUtilities;
 

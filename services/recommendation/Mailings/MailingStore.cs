@@ -1,4 +1,4 @@
-using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Responses;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Responses;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

@@ -1,4 +1,5 @@
-using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Responses;
+using Ecom.Recommendation.Settings;
 using Ecom.Storage.Jobs;
 using Microsoft.Extensions.Options;
 

@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Experiments;
+using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Rollouts;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Orders;

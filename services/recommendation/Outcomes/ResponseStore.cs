@@ -1,6 +1,7 @@
 using Ecom.Contracts.Recommendations;
 using Ecom.Messaging;
 using Ecom.Recommendation.Experiments;
+using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Rollouts;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;

@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Visitors;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;

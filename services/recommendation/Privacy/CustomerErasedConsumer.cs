@@ -3,6 +3,7 @@ using Ecom.Messaging;
 using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Rollouts;
 using Ecom.Recommendation.Visitors;
 using MassTransit;

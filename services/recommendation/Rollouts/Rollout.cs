@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ecom.Contracts.Models;
 using Ecom.Recommendation.Experiments;
+using Ecom.Recommendation.Requests;
 
 namespace Ecom.Recommendation.Rollouts;
 

@@ -1,5 +1,5 @@
 using Ecom.Recommendation.Experiments;
-using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Responses;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;

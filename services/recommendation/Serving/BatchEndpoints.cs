@@ -4,7 +4,8 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
-using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Settings;
 using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Recommendation.Serving;

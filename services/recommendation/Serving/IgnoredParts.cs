@@ -1,5 +1,6 @@
 using Ecom.Hosting.Http;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Serving;

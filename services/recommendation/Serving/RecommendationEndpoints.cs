@@ -1,7 +1,7 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Settings;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Recommendation.Serving;

@@ -3,6 +3,8 @@ using Ecom.Hosting.Http;
 using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Settings;
 using Ecom.Shops.Cleaning;
 using Microsoft.AspNetCore.Mvc;
 

@@ -1,7 +1,8 @@
 using Ecom.Contracts.Recommendations;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Outcomes;
-using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Responses;
+using Ecom.Recommendation.Settings;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Ecom.Recommendation.Requests;
 
 namespace Ecom.Recommendation.Serving;
 

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
-using Ecom.Recommendation.Rankings;
+using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Responses;
+using Ecom.Recommendation.Serving.Rankings;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;

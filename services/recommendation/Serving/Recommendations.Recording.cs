@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using Ecom.Contracts.Recommendations;
 using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Responses;
 
 namespace Ecom.Recommendation.Serving;
 

@@ -1,5 +1,6 @@
 using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Requests;
 
 namespace Ecom.Recommendation.Serving;
 

@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Requests;
 
 namespace Ecom.Recommendation.Serving;
 

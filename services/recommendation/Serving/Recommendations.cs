@@ -4,7 +4,10 @@ using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Products;
-using Ecom.Recommendation.Rankings;
+using Ecom.Recommendation.Refresh;
+using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Responses;
+using Ecom.Recommendation.Serving.Rankings;
 using Ecom.Recommendation.Visitors;
 using Ecom.Storage.Customers;
 

@@ -1,8 +1,9 @@
 using System.Security.Claims;
 using Ecom.Hosting.Keys;
 using Ecom.Recommendation.CustomerTokens;
-using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Settings;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.Options;
 

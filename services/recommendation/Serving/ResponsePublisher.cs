@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Responses;
 using Ecom.Storage.Postgres;
 
 namespace Ecom.Recommendation.Serving;

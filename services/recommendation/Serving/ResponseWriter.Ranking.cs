@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Text.Json;
-using Ecom.Recommendation.Rankings;
+using Ecom.Recommendation.Serving.Rankings;
 
 namespace Ecom.Recommendation.Serving;
 

@@ -2,11 +2,11 @@ using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using Ecom.Recommendation.Cards;
-using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;
@@ -61,7 +61,7 @@ internal static partial class ResponseWriter
     public static void WriteCard(Utf8JsonWriter json, Product product, CatalogueProduct? offer, CardFormat format)
     {
         var fragment = BeginFragment();
-        ProductCard.Get(product, product.Facts, offer).Write(fragment, format);
+        format.Write(fragment, ProductCard.Get(product, product.Facts, offer));
         json.WritePropertyName("productId"u8);
         json.WriteRawValue(fragment.WrittenSpan, skipInputValidation: true);
     }
@@ -77,7 +77,7 @@ internal static partial class ResponseWriter
             ref readonly var candidate = ref candidates[places[at]];
             json.AppendNumber(at == 0 ? "{\"position\":"u8 : ",{\"position\":"u8, at + 1);
             json.Append(",\"productId\":"u8);
-            ProductCard.Get(candidate.Product, candidate.Facts).Write(json, head.Format);
+            head.Format.Write(json, ProductCard.Get(candidate.Product, candidate.Facts));
             json.Append(",\"score\":"u8);
             var score = float.IsFinite(candidate.Score) ? candidate.Score : 0;
             score.TryFormat(json.GetSpan(MaxNumberLength), out var length, "G6", CultureInfo.InvariantCulture);

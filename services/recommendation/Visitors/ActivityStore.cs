@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Refresh;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

@@ -1,5 +1,4 @@
 using Dapper;
-using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

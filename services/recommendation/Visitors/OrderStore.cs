@@ -1,5 +1,4 @@
 using Ecom.Messaging;
-using Ecom.Recommendation.Lists.Popular;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -10,7 +9,7 @@ namespace Ecom.Recommendation.Visitors;
 internal sealed class OrderStore(NpgsqlDataSource database)
 {
     /// <summary>A cancelled order must be subtracted from popularity for as long as its day counts.</summary>
-    public const int RetentionDays = PopularityStore.RetentionDays;
+    public const int RetentionDays = ProductDayWriter.RetentionDays;
 
     /// <summary>Earlier releases deleted orders at this age, so an older one may be missing.</summary>
     public const int MinRetentionDays = 90;

@@ -1,5 +1,3 @@
-using Ecom.Recommendation.Lists.Popular;
-
 namespace Ecom.Recommendation.Visitors;
 
 /// <summary>A visitor's interaction with a product.</summary>
@@ -57,5 +55,5 @@ internal sealed record ProductDay(string ProductId, DateOnly Day)
 
     public bool IsRepeat { get; init; }
 
-    public int Week => Demand.ToWeek(Day.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber);
+    public int Week => VisitorActivity.ToWeek(Day.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber);
 }

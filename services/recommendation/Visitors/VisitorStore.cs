@@ -1,4 +1,3 @@
-using Ecom.Algorithms.Recommendation;
 using Ecom.Messaging;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;

@@ -1,4 +1,3 @@
-using Ecom.Algorithms.Recommendation;
 using Ecom.Contracts.Orders;
 using Ecom.Messaging;
 

@@ -79,10 +79,10 @@ internal sealed class ProductCard
     public byte[] GetName(string? language) => _name.Find(language) ?? _name.Default ?? Id;
 
     /// <summary>Writes the value of <c>productId</c>, followed by the other members.</summary>
-    public void Write(ArrayBufferWriter<byte> json, CardFormat format)
+    public void Write(ArrayBufferWriter<byte> json, string? language, IReadOnlyList<string> attributes, byte[][] keys)
     {
         json.AppendString(""u8, Id);
-        var translated = _name.Find(format.Language);
+        var translated = _name.Find(language);
         if ((translated ?? _name.Default) is { } name)
         {
             json.AppendString(",\"name\":"u8, name);
@@ -93,15 +93,15 @@ internal sealed class ProductCard
         }
 
         // Pages prefer the group's name, so an untranslated one would hide the translation.
-        if ((_groupName.Find(format.Language) ?? (translated is null ? _groupName.Default : null)) is { } groupName)
+        if ((_groupName.Find(language) ?? (translated is null ? _groupName.Default : null)) is { } groupName)
         {
             json.AppendString(",\"groupName\":"u8, groupName);
         }
 
         json.Append(_fields);
-        if (format.Placement is { Attributes.Count: > 0 } placement)
+        if (attributes.Count > 0)
         {
-            WriteAttributes(json, placement.Attributes, placement.EscapedAttributes);
+            WriteAttributes(json, attributes, keys);
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Lists;
 

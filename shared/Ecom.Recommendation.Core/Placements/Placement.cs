@@ -1,8 +1,6 @@
 using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Filters;
-using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Products;
-using Ecom.Recommendation.Serving;
+using Ecom.Recommendation.Requests;
 
 namespace Ecom.Recommendation.Placements;
 

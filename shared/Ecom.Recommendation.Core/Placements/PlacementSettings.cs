@@ -1,7 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Ecom.Algorithms.Recommendation;
-using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Products;
 

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Ecom.Recommendation.Lists.Content;
 
 namespace Ecom.Recommendation.Products;
 

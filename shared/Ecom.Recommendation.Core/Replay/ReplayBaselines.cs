@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using Ecom.Recommendation.Lists;
-using Ecom.Recommendation.Placements;
 
 namespace Ecom.Recommendation.Replay;
 

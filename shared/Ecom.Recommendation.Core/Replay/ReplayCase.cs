@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Evaluation;
-using Ecom.Algorithms.Recommendation;
 using Ecom.Recommendation.Placements;
 
 namespace Ecom.Recommendation.Replay;

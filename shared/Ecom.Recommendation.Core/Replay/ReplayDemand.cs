@@ -59,7 +59,7 @@ internal sealed class ReplayDemand(ReplayShop shop)
     private void Add(TimedInteraction one)
     {
         var day = VisitorActivity.ToDay(one.At);
-        if (Demand.ToWeek(day) != Demand.ToWeek(_today))
+        if (VisitorActivity.ToWeek(day) != VisitorActivity.ToWeek(_today))
         {
             _inWeek.Clear();
             foreach (var old in _counts.Keys.Where(key => key.Day <= day - _days))

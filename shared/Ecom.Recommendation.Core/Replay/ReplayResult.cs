@@ -1,5 +1,3 @@
-using Ecom.Algorithms.Recommendation;
-
 namespace Ecom.Recommendation.Replay;
 
 /// <summary>Scores the lists of a replay.</summary>

@@ -5,8 +5,8 @@ using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Serving;
-using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Replay;
 

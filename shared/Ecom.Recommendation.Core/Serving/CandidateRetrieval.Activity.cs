@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Cards;
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Visitors;

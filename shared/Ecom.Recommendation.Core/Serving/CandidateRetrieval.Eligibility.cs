@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Visitors;

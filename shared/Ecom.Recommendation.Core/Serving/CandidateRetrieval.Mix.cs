@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Placements;
 

@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Cards;
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Placements;

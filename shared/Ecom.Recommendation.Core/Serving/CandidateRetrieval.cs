@@ -1,9 +1,11 @@
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;

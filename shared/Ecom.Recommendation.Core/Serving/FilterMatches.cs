@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Products;
 
 namespace Ecom.Recommendation.Serving;

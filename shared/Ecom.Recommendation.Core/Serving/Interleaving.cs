@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Placements;
 
 namespace Ecom.Recommendation.Serving;

@@ -1,4 +1,6 @@
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;

@@ -4,6 +4,7 @@ using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Visitors;
 

@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Cards;
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Visitors;

@@ -135,6 +135,9 @@ internal readonly ref struct VisitorActivity
     /// <summary>Returns the number of whole days since 1970, in UTC.</summary>
     public static int ToDay(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Days;
 
+    /// <summary>Returns the week of a day since 1970. A visitor counts for a product once in each week.</summary>
+    public static int ToWeek(int day) => day / 7;
+
     private (ulong Hash, uint Data) Read(int at) =>
         ((_words[2 * at] & ~Mark) | (_words[(2 * at) + 1] >> 32 << 48), (uint)_words[(2 * at) + 1]);
 }

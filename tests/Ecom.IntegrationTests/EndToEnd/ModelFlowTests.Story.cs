@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Contracts.Behaviour;
 using Ecom.IntegrationTests.Recommendation;
-using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Refresh;
 using Ecom.Testing;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;

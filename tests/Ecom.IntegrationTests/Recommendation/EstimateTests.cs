@@ -4,6 +4,7 @@ using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Recommendations;
 using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Responses;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;

@@ -4,6 +4,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

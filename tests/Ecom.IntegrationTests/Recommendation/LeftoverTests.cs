@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Refresh;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;

@@ -5,6 +5,7 @@ using Ecom.Contracts.Models;
 using Ecom.Contracts.Recommendations;
 using Ecom.Hosting.Keys;
 using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Responses;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;

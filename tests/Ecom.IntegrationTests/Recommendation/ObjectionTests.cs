@@ -4,6 +4,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;

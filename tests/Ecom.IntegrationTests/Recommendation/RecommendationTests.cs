@@ -10,6 +10,7 @@ using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;

@@ -2,6 +2,7 @@ using Dapper;
 using Ecom.Cli.Services;
 using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using Ecom.Storage.Redis;
 using Ecom.Testing;

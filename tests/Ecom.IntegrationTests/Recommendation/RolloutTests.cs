@@ -6,6 +6,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Models;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Rollouts;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

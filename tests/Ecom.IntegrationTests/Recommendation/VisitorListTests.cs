@@ -6,6 +6,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Recommendation.Lists.BuyAgain;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

@@ -12,6 +12,12 @@ public sealed class FolderTests
             "Labels", "Scoring", "Lists", "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery",
             "Privacy",
         ],
+        ["Recommendation"] =
+        [
+            "CustomerTokens", "Products", "Cards", "Filters", "Placements", "Visitors", "Rules", "Lists", "Ratings",
+            "Requests", "Responses", "Experiments", "Rollouts", "Refresh", "Settings", "Outcomes", "Serving",
+            "Merchandising", "Previews", "Mailings", "Behaviour", "Privacy", "Replay",
+        ],
         ["Ingestion"] =
         [
             "Cleaning", "Envelopes", "Vocabulary", "Lookups", "RawLog", "Products", "Customers", "Orders", "Undo",

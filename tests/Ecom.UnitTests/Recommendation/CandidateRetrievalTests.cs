@@ -1,9 +1,11 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Serving;
 using Ecom.Recommendation.Visitors;
 using Ecom.UnitTests.Algorithms.Recommendation;

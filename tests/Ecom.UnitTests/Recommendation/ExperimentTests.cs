@@ -1,5 +1,6 @@
 using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Placements;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Rules;
 
 namespace Ecom.UnitTests.Recommendation;

@@ -2,7 +2,9 @@ using System.Collections.Frozen;
 using System.Text;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Serving;
+using Ecom.Recommendation.Settings;
 
 namespace Ecom.UnitTests.Recommendation;
 

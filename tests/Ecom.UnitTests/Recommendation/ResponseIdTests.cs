@@ -1,4 +1,4 @@
-using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Responses;
 
 namespace Ecom.UnitTests.Recommendation;
 

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Recommendations;
 using Ecom.Recommendation.Outcomes;
+using Ecom.Recommendation.Responses;
 
 namespace Ecom.UnitTests.Recommendation;
 

@@ -1,9 +1,11 @@
 using System.Text;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Merchandising;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Serving;
 using Ecom.Recommendation.Visitors;

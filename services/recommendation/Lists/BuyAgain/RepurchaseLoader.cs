@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Ecom.Algorithms.Repurchase;
 using Ecom.Hosting.Jobs;
+using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Lists.BuyAgain;
 

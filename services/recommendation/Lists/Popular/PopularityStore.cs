@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Visitors;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -6,11 +7,6 @@ namespace Ecom.Recommendation.Lists.Popular;
 /// <summary>Reads the demand for product groups from the table <c>product_days</c>.</summary>
 internal sealed class PopularityStore(NpgsqlDataSource database)
 {
-    /// <summary>
-    /// One more than the maximum of RecommendationOptions.PopularDays, so no setting can need older days.
-    /// </summary>
-    public const int RetentionDays = 366;
-
     private const string Weight = "@OrderWeight * orders + @CartWeight * carts + views";
 
     // The visitors of each day. Cancelled orders may be the repeated ones, so only the larger number is subtracted.
@@ -128,7 +124,7 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
                 limit @BatchSize))
             """;
 
-        return await database.ExecuteAsync(Sql, new { RetentionDays, BatchSize }, cancellation);
+        return await database.ExecuteAsync(Sql, new { ProductDayWriter.RetentionDays, BatchSize }, cancellation);
     }
 
     private async Task<IReadOnlyList<ListItem>> ReadAsync(string sql, object parameters, CancellationToken cancellation)

@@ -24,9 +24,6 @@ internal sealed class Demand(IReadOnlyList<GroupDemand> groups)
 
     private static readonly double[] _halfLives = [14, 7, 3, 1, 0.5];
 
-    /// <summary>Returns the week of a day since 1970. A visitor counts for a product once in each week.</summary>
-    public static int ToWeek(int day) => day / WeekDays;
-
     /// <summary>Returns the groups with the most demand in the given days, where older days count less.</summary>
     public ListItem[] GetPopular(int days, int count)
     {

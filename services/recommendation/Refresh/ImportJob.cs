@@ -1,0 +1,36 @@
+using Ecom.Recommendation.Visitors;
+using Ecom.Storage.Jobs;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Recommendation.Refresh;
+
+/// <summary>
+/// Builds the lists and states of visitors with imported history in one pass after the import has finished, so that
+/// each visitor is processed once.
+/// </summary>
+internal sealed class ImportJob(
+    ImportedVisitorStore imported,
+    BrowserLinkStore links,
+    ListUpdater updater,
+    IOptions<RecommendationOptions> options,
+    Leases leases,
+    ILogger<ImportJob> logger)
+    : LeasedJob("import", options.Value.ImportPause, leases, logger)
+{
+    private const int BatchSize = 500;
+
+    // The maximum wait for an import that never pauses.
+    private static readonly TimeSpan _maxWait = TimeSpan.FromMinutes(5);
+
+    protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        await imported.TakeAsync(options.Value.ImportPause, _maxWait);
+        while (await imported.ReadTakenAsync(BatchSize) is { Count: > 0 } visitors)
+        {
+            var customers = await links.MergeAsync(
+                visitors.Select(visitor => (visitor, DateTimeOffset.MinValue)), cancellation);
+            await updater.BuildAsync([.. visitors.Union(customers)], cancellation);
+            await imported.RemoveTakenAsync(visitors);
+        }
+    }
+}

@@ -1,4 +1,0 @@
-namespace Ecom.Recommendation.Rollouts;
-
-/// <summary>A visitor's group in a rollout.</summary>
-internal readonly record struct RolloutGroup(int Rollout, bool IsNewVersion);
