@@ -13,7 +13,6 @@ using Ecom.Recommendation.Previews;
 using Ecom.Recommendation.Privacy;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Ratings;
-using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Rollouts;
 using Ecom.Recommendation.Rules;

@@ -9,7 +9,6 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

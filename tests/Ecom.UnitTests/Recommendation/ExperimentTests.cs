@@ -1,6 +1,5 @@
 using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Placements;
-using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Rules;
 
 namespace Ecom.UnitTests.Recommendation;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Recommendation;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Visitors;
 using Ecom.Testing;
