@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Globalization;
 
 namespace Ecom.Recommendation.Responses;
@@ -39,7 +38,7 @@ internal sealed record ResponseId
     /// <summary>Returns the text of a new ID.</summary>
     public string Write()
     {
-        var guid = CreateGuid(ServedAt);
+        var guid = Guid.CreateVersion7(ServedAt);
         return Experiment == 0 && Unit == 0
             ? string.Create(CultureInfo.InvariantCulture, $"{guid:N}.{Placement}.{ModelVersion:x}")
             : string.Create(
@@ -86,18 +85,6 @@ internal sealed record ResponseId
 
     private static bool TryHex(string text, out long value) =>
         long.TryParse(text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out value);
-
-    // Guid.CreateVersion7 makes a system call. The ID must be unique, but is no secret: anyone can make up a valid one.
-    private static Guid CreateGuid(DateTimeOffset at)
-    {
-        const int Version = 0x70, Variant = 0x80;
-        Span<byte> bytes = stackalloc byte[16];
-        BinaryPrimitives.WriteInt64BigEndian(bytes, at.ToUnixTimeMilliseconds() << 16);
-        Random.Shared.NextBytes(bytes[6..]);
-        bytes[6] = (byte)(Version | (bytes[6] & 0x0F));
-        bytes[8] = (byte)(Variant | (bytes[8] & 0x3F));
-        return new Guid(bytes, bigEndian: true);
-    }
 
     // RFC 9562: the first 48 bits are milliseconds since 1970.
     private static DateTimeOffset GetTime(Guid guid)

@@ -39,8 +39,11 @@ internal sealed class StateEncoder(Catalogue catalogue)
         [
             .. history.Interactions
                 .Where((one, at) => at < MaxRecent || viewed.ContainsKey(one.Product))
-                .Select(one => new RecentProduct(
-                    IdHash.Compute(one.Product), one.Interest, viewed.GetValueOrDefault(one.Product))),
+                .Select((one, at) => new RecentProduct(
+                    IdHash.Compute(one.Product),
+                    one.Interest,
+                    viewed.GetValueOrDefault(one.Product),
+                    VisitorActivity.ToHour(history.Times.ElementAtOrDefault(at)))),
         ];
     }
 

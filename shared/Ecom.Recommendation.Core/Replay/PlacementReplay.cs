@@ -40,9 +40,9 @@ internal sealed class PlacementReplay
         foreach (var period in moments.Chunk(1 + (moments.Length / PopularityUpdates)))
         {
             baselines.MoveTo(period[0].Key);
-            _periods.Add((
-                demand.Read(period[0].Key),
-                [.. period.SelectMany(cases => cases, (_, one) => new ReplayOutcome(one, baselines.Recommend(one)))]));
+            var outcomes = period.SelectMany(cases => cases)
+                .Select(one => new ReplayOutcome(one, baselines.Recommend(one, _service.GetFilter(one))));
+            _periods.Add((demand.Read(period[0].Key), [.. outcomes]));
         }
     }
 

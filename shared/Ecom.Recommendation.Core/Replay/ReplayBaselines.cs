@@ -35,7 +35,7 @@ internal sealed class ReplayBaselines
         _popular.Clear();
     }
 
-    public Dictionary<string, int[]> Recommend(ReplayCase one)
+    public Dictionary<string, int[]> Recommend(ReplayCase one, Func<int, bool> isAllowed)
     {
         var isPurchase = Enumerable.Reverse(one.History).ToLookup(_shop.IsPurchase, past => past.Item);
         var lists = new Dictionary<string, IEnumerable<int>>
@@ -64,7 +64,7 @@ internal sealed class ReplayBaselines
         int[] excluded = [.. one.Anchors, .. seen.Select(past => past.Item)];
         return lists.ToDictionary(
             list => list.Key,
-            list => list.Value.Concat(GetPopular(one.IsOrder, days: 28)).Except(excluded)
+            list => list.Value.Concat(GetPopular(one.IsOrder, days: 28)).Except(excluded).Where(isAllowed)
                 .Take(PlacementReplay.ListLength).ToArray());
     }
 

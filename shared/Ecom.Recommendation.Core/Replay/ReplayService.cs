@@ -1,5 +1,6 @@
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Repurchase;
+using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Lists.Content;
@@ -89,7 +90,6 @@ internal sealed class ReplayService
     {
         var isCustomer = one.Step.Visitor >= _shop.FirstCustomer;
         var anchors = Array.ConvertAll(one.Anchors, item => _shop.ProductIds[item]);
-        var page = anchors is [var id, ..] ? _catalogue.Find(id)!.Facts.Master : null;
         var request = new RecommendationRequest
         {
             Placement = one.Placement,
@@ -97,7 +97,7 @@ internal sealed class ReplayService
             AnonymousId = isCustomer ? null : "browser",
             Anchors = anchors,
             Count = PlacementReplay.ListLength,
-            Filter = one.Placement.Filter is { } filter ? new() { PlacementExpression = filter, Page = page } : null,
+            Filter = CreateFilter(one),
             Strict = true,
         };
         foreach (var position in anchors.Select(anchor => _model?.Model.GetPosition(anchor) ?? -1).Where(at => at >= 0))
@@ -113,6 +113,16 @@ internal sealed class ReplayService
         // The catalogue has numbered the products in the order of the items.
         return Array.ConvertAll(places.ToArray(), place => candidates.Items[place].Product.Number);
     }
+
+    /// <summary>Returns whether the placement's filter allows an item.</summary>
+    public Func<int, bool> GetFilter(ReplayCase one) =>
+        CreateFilter(one) is { } filter ? item => filter.Matches(GetFacts(item)) : _ => true;
+
+    private ProductFilter? CreateFilter(ReplayCase one) => one.Placement.Filter is { } filter
+        ? new() { PlacementExpression = filter, Page = one.Anchors is [var page, ..] ? GetFacts(page).Master : null }
+        : null;
+
+    private ProductFacts GetFacts(int item) => _catalogue.Find(_shop.ProductIds[item])!.Facts;
 
     private VisitorValues GetValues(TimedInteraction[] events)
     {

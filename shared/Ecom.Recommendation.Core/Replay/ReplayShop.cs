@@ -56,6 +56,7 @@ internal sealed record ReplayShop
             Visitor = "",
             Products = [.. isDisliked[false].Select(product => product.Key)],
             Interests = [.. isDisliked[false].Select(product => (int)product.Max(GetInterest))],
+            Times = [.. isDisliked[false].Select(product => product.Last().At.UtcDateTime)],
             Viewed = [.. viewed.Select(product => product.Key).Except(hidden)],
             Purchases = purchases,
             Bought = [.. purchases.Select(one => one.ProductId).Distinct()],

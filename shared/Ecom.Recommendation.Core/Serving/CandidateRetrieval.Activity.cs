@@ -52,12 +52,20 @@ internal readonly ref partial struct CandidateRetrieval
     private void FromRepeats(ProductFilter? filter)
     {
         var (today, count) = (VisitorActivity.ToDay(Now), _request.Placement.AllowRepeats ? Activity.PurchaseCount : 0);
+        Span<(float Negated, ulong Hash)> repeats = stackalloc (float, ulong)[count];
         for (var at = 0; at < count; at++)
         {
             var (hash, past) = Activity.GetPurchase(at);
-            if (Content?.Find(hash) is { } product
-                && Intervals?.Rates.GetProbability(product, past, today) is { } probability and > 0
-                && TryAddOwn(hash, ListSource.BuyAgain, level: 0, probability, filter))
+            var product = Content?.Find(hash);
+            repeats[at] = (product is null ? 0 : -Intervals?.Rates.GetProbability(product, past, today) ?? 0, hash);
+        }
+
+        // A fifth of the places is left for discovery. Next to a product, any repeat can add to a partner's score.
+        var max = _request.Placement.HasSeeds ? count : _request.Count - (_request.Count / PlacesPerNewProduct);
+        repeats.Sort();
+        foreach (var (negated, hash) in repeats)
+        {
+            if (negated < 0 && _candidates.Count < max && TryAddOwn(hash, ListSource.BuyAgain, 0, -negated, filter))
             {
                 _candidates.Items[^1].Reason = ReasonKind.Bought;
             }

@@ -81,10 +81,11 @@ internal readonly ref partial struct CandidateRetrieval
         }
     }
 
-    // The probability of a repeat counts as it is. Next to a product or a cart, it stays below their best partner.
+    // A repeat has a probability. It leads for a visitor who arrives, but gives way to what they are looking at.
     private float Weigh(ListSource source, float relevance, float best, bool hasSeeds) => source switch
     {
-        ListSource.BuyAgain when !hasSeeds => 6 * relevance,
+        ListSource.BuyAgain when !hasSeeds && !Activity.IsBrowsing(Now) => 20 * relevance,
+        ListSource.BuyAgain when source == _request.Placement.Sources[0] => 1.4f * MathF.Tanh(3 * relevance),
         ListSource.BuyAgain => MathF.Tanh((_request.Placement.Sources[0] == ListSource.Similar ? 2 : 3) * relevance),
         ListSource.RecentlyViewed => 0.7f * MathF.Pow(relevance / best, ViewSteepness),
         _ when source == _request.Placement.Sources[0] => relevance / best,

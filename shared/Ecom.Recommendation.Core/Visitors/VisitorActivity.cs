@@ -58,7 +58,7 @@ internal readonly ref struct VisitorActivity
     public RecentProduct GetRecent(int at)
     {
         var (hash, data) = Read(at);
-        return new(hash, (Interest)(byte)data, (byte)(data >> 8));
+        return new(hash, (Interest)(byte)data, (byte)(data >> 8), (ushort)(data >> 16));
     }
 
     /// <summary>Returns one of the purchased products, the most regular first.</summary>
@@ -109,7 +109,7 @@ internal readonly ref struct VisitorActivity
     {
         (ulong Hash, int Data)[] entries =
         [
-            .. recent.Select(one => (one.Hash, (int)one.Interest | (one.ViewRank << 8))),
+            .. recent.Select(one => (one.Hash, (int)one.Interest | (one.ViewRank << 8) | (one.Hour << 16))),
             .. habits.Select(one =>
                 (one.Hash, (ushort)one.Habit.LastDay | (one.Habit.Days << 16) | (one.Habit.Weight << 26))),
             .. terms.Select(one =>
@@ -132,6 +132,14 @@ internal readonly ref struct VisitorActivity
         return value;
     }
 
+    /// <summary>Returns whether the visitor searched today, or looked at a product in this hour or the last.</summary>
+    public bool IsBrowsing(DateTimeOffset now) => (TermCount > 0 && GetTerm(0).Day == ToDay(now))
+        || (RecentCount > 0 && GetRecent(0) is { ViewRank: > 0 } newest
+            && (ushort)(ToHour(now.UtcDateTime) - newest.Hour) <= 1);
+
+    /// <summary>Returns the number of an hour, which starts again after about seven years.</summary>
+    public static ushort ToHour(DateTime time) => (ushort)(time.Ticks / TimeSpan.TicksPerHour);
+
     /// <summary>Returns the number of whole days since 1970, in UTC.</summary>
     public static int ToDay(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).Days;
 
@@ -146,7 +154,8 @@ internal readonly ref struct VisitorActivity
 /// <param name="Hash">The hash of the event's product id.</param>
 /// <param name="Interest">The strongest interest in it.</param>
 /// <param name="ViewRank">Its place among the recently viewed products, from 1, or 0 if it has none.</param>
-internal readonly record struct RecentProduct(ulong Hash, Interest Interest, byte ViewRank);
+/// <param name="Hour">See <see cref="VisitorActivity.ToHour"/>. Only the newest product needs it.</param>
+internal readonly record struct RecentProduct(ulong Hash, Interest Interest, byte ViewRank, ushort Hour = 0);
 
 /// <summary>A word of a search, or a viewed category.</summary>
 /// <param name="Term">The hash of the word or category.</param>
