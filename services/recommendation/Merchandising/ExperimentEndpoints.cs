@@ -95,7 +95,10 @@ internal static partial class ExperimentEndpoints
 
         plan = plan with
         {
-            Arms = [.. plan.Arms.Select(arm => arm with { Settings = arm.Settings?.WithDefaults(latest.StrictByDefault) })],
+            Arms =
+            [
+                .. plan.Arms.Select(arm => arm with { Settings = arm.Settings?.WithDefaults(latest.StrictByDefault) }),
+            ],
         };
         return await store.PutDraftAsync(name, plan, ApiErrors.GetCallerName(user), cancellation)
             ? TypedResults.Ok((await store.FindAsync(name, cancellation))!)

@@ -87,8 +87,9 @@ internal static partial class PlacementEndpoints
             return TypedResults.ValidationProblem(errors);
         }
 
+        settings = settings.WithDefaults(current.Now.StrictByDefault);
         var version = await store.PutAsync(
-            name, settings.WithDefaults(current.Now.StrictByDefault), expectedVersion, ApiErrors.GetCallerName(user), cancellation);
+            name, settings, expectedVersion, ApiErrors.GetCallerName(user), cancellation);
         return version is { } saved
             ? TypedResults.Ok(new PlacementVersion { Name = name, Version = saved })
             : TypedResults.Problem(

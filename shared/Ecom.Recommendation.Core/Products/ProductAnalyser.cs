@@ -93,7 +93,9 @@ internal sealed class ProductAnalyser
     ];
 
     private bool IsPublic(string name) =>
-        _isPublic.TryGetValue(name, out var known) ? known : _isPublic[name] = !ConfidentialAttributes.Contains(name);
+        _isPublic.TryGetValue(name, out var known)
+            ? known
+            : _isPublic[name] = ConfidentialAttributes.IsSearchable(name);
 
     private uint[] GetLevels(string path) =>
         _categories.TryGetValue(path, out var terms) ? terms : _categories[path] = [.. Terms.FromLevels(path)];

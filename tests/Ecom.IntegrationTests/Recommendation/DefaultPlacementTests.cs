@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.BuyAgain;
