@@ -51,6 +51,9 @@ internal sealed class Product(string id, int number)
     /// <summary>The <see cref="TermBits"/> of all members that this group has had.</summary>
     public UInt128 Terms { get; set; }
 
+    /// <summary>The recent visitors of a group, weighted as for popularity.</summary>
+    public float Demand { get; set; }
+
     /// <summary>The recent orders of this very variant.</summary>
     public float Sales { get; set; }
 

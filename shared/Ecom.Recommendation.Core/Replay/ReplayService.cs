@@ -79,7 +79,7 @@ internal sealed class ReplayService
 
     public void Apply(SharedLists lists)
     {
-        Array.ForEach(_catalogue.Ranked, product => (product.IsPopular, product.Rank) = (false, int.MaxValue));
+        Array.ForEach(_catalogue.Ranked, one => (one.IsPopular, one.Rank, one.Demand) = (false, int.MaxValue, 0));
         _popular.Replace(lists.Popular, lists.Trending);
         _popular.SetRanks(lists.Ranked);
         _content.Update(_model, _cut);

@@ -15,6 +15,12 @@ internal readonly ref partial struct CandidateRetrieval
 
     private const int LeadingComplements = 3;
 
+    // A weaker score, relative to the best one, is too little evidence to move a product up. It grows with each place.
+    private const float MinShareToLead = 0.1f;
+
+    // The model knows little about a product with fewer viewers than this, and no buyer.
+    private const float MinDemand = 10;
+
     // A product of the same category is a complement if it is in this share of the baskets, like the next volume.
     private const float MinComplementShare = 0.2f;
 
@@ -38,21 +44,71 @@ internal readonly ref partial struct CandidateRetrieval
             Merge(part.Items, first, source);
         }
 
-        var mixed = _candidates.Items[first..];
-        foreach (ref var item in mixed)
+        if (sources[0] == ListSource.Similar)
         {
-            item.Relevance += PopularityWeight * MathF.Sqrt(popular.GetShare(item.Product));
+            FromSameKind(first, filter);
         }
 
+        var mixed = _candidates.Items[first..];
         if (sources[0] == ListSource.BoughtTogether)
         {
             LeadWithComplements(mixed);
+        }
+        else if (sources[0] == ListSource.Similar)
+        {
+            LeadWithRelated(mixed);
+        }
+
+        foreach (ref var item in mixed)
+        {
+            item.Relevance += PopularityWeight * MathF.Sqrt(popular.GetShare(item.Product));
         }
 
         var max = GetMaxRelevance(mixed);
         foreach (ref var item in mixed)
         {
             item.Relevance = level + (0.999f * item.Relevance / max);
+        }
+    }
+
+    // The model links a rarely seen product with whatever its few visitors saw, so its attributes count too.
+    private void FromSameKind(int first, ProductFilter? filter)
+    {
+        if (_request.Seeds is [var id] && Content?.Find(id) is { Group.Demand: > 0 and < MinDemand } seed
+            && seed.Facts.Category != 0 && SimilarTo(id).Count > 0)
+        {
+            var part = _candidates.BeginPart();
+            var retrieval = new CandidateRetrieval(this, part);
+            retrieval.FromAttributes(GetSameKind(Content.GetSimilar(seed)), seed, first: 0, filter);
+            retrieval.Rank(first: 0, level: 0);
+            foreach (ref var item in _candidates.Items[first..])
+            {
+                item.Relevance *= item.Source == ListSource.Similar ? seed.Group.Demand / MinDemand : 1;
+            }
+
+            Merge(part.Items, first, ListSource.Similar);
+        }
+    }
+
+    // The visit has a say in a product's list, but the first place belongs to a product that goes with the page.
+    private static void LeadWithRelated(Span<Candidate> items)
+    {
+        var (best, bestOther) = (-1, 0f);
+        for (var at = 0; at < items.Length; at++)
+        {
+            if (items[at].Source is not (ListSource.Similar or ListSource.BoughtTogether))
+            {
+                bestOther = Math.Max(bestOther, items[at].Relevance + PopularityWeight);
+            }
+            else if (best < 0 || items[at].Relevance > items[best].Relevance)
+            {
+                best = at;
+            }
+        }
+
+        if (best >= 0)
+        {
+            items[best].Relevance = Math.Max(items[best].Relevance, 1.01f * bestOther);
         }
     }
 
@@ -115,9 +171,9 @@ internal readonly ref partial struct CandidateRetrieval
                 best = !isSubstitute && item.Relevance <= lead && isBetter ? at : best;
             }
 
-            if (best >= 0)
+            if (best >= 0 && items[best].Relevance >= (count + 1) * MinShareToLead * lead)
             {
-                items[best].Relevance += lead;
+                items[best].Relevance += lead + PopularityWeight;
             }
         }
     }

@@ -270,9 +270,9 @@ internal readonly ref partial struct CandidateRetrieval
         }
     }
 
-    private void FromAttributes(RankedProduct[] list, Product seed, int first, ProductFilter? filter)
+    private void FromAttributes(ReadOnlySpan<RankedProduct> list, Product seed, int first, ProductFilter? filter)
     {
-        foreach (ref readonly var item in list.AsSpan())
+        foreach (ref readonly var item in list)
         {
             AddSimilar(item.Product, item.Score, seed, first, filter, isFromModel: false);
         }

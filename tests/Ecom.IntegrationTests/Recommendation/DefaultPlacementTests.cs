@@ -147,6 +147,21 @@ public sealed class DefaultPlacementTests(Backends backends) : IClassFixture<Bac
         Assert.Equal("phone-b", (await _host.QueryAsync("placement=product&productId=phone-a")).Products[0]);
     }
 
+    [Fact]
+    public async Task A_rarely_seen_product_leads_with_its_own_kind_whatever_the_visitor_saw()
+    {
+        await SendCatalogueAsync("coat-new", "coat-old", "teapot", "tent-a", "tent-b");
+        await _host.PromoteAsync(["coat-new", "teapot"], ["coat-old"], ["tent-a", "tent-b"]);
+        await ViewAsync("first", "coat-new", _now);
+        await ViewAsync("camper", "tent-a", _now);
+        await ViewAsync("camper", "tent-b", _now.AddSeconds(1));
+        await CountDemandAsync();
+
+        await _host.QueryAsync(
+            "placement=product&productId=coat-new&anonymousId=camper",
+            page => page.Products is ["coat-old", "tent-b", "tent-a", "teapot"]);
+    }
+
     // Customers order from ten products each, and browsers look around. The last of both are new after the cut.
     private static ReplayShop CreateShop()
     {

@@ -79,7 +79,7 @@ internal static class PlacementsCommand
         var cut = ToTime(parsed.GetValue(_cut)) ?? history.Events[(int)(history.Events.Count * (1 - TestShare))].At;
         if (cut <= first || cut > last)
         {
-            throw new SetupException($"--cut must lie between the events, which run from {first:u} to {last:u}.");
+            throw new SetupException($"Events are needed on both sides of the cut. They span {first:u} to {last:u}.");
         }
 
         var fitted = trainer?.FitBefore(history, cut, Environment.ProcessorCount, Log, cancellation);
@@ -94,7 +94,7 @@ internal static class PlacementsCommand
         }
     }
 
-    private static IEnumerable<InteractionLine> Read(ParseResult parsed)
+    private static InteractionLine[] Read(ParseResult parsed)
     {
         var (start, end) = (ToTime(parsed.GetValue(_from)), ToTime(parsed.GetValue(_until))?.AddDays(1));
         var lines = (parsed.GetValue(_events), parsed.GetValue(_baskets)) switch
@@ -103,7 +103,9 @@ internal static class PlacementsCommand
             (null or [], { } file) => EventFile.ReadBaskets(file),
             _ => throw new SetupException("Give either --events or --baskets."),
         };
-        return lines.Where(line => !(line.At < start || line.At >= end));
+        return lines.Where(line => !(line.At < start || line.At >= end)).ToArray() is { Length: > 0 } kept
+            ? kept
+            : throw new SetupException("The files have no events in the chosen period.");
     }
 
     private static void Print(ReplayReport report)

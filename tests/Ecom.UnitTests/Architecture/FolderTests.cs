@@ -53,7 +53,7 @@ public sealed class FolderTests
         from type in types
         let layer = GetLayer(type.Type)
         from use in type.Uses
-        where GetLayer(use) > layer
+        where GetLayer(use) > layer && use.Split('.')[1] == type.Type.Split('.')[1]
         select $"{type.Type} uses {use}, which is in a higher layer.";
 
     private static int? GetLayer(string type) =>

@@ -61,6 +61,21 @@ public sealed class ReplayTests
     }
 
     [Fact]
+    public void A_buyer_or_two_more_than_usual_is_no_trend()
+    {
+        (string Id, int Week, int Before)[] buyers = [("steady", 300, 900), ("lucky", 8, 18), ("rising", 20, 18)];
+        var demand = new Demand(Array.ConvertAll(buyers, one => new GroupDemand
+        {
+            ProductId = one.Id,
+            Ages = [0, 10],
+            Weights = [one.Week * Demand.OrderWeight, one.Before * Demand.OrderWeight],
+            WeekVisitors = one.Week,
+        }));
+
+        Assert.Equal("rising", Assert.Single(demand.GetTrending(10)).ProductId);
+    }
+
+    [Fact]
     public void The_replay_has_the_default_settings_of_the_service() =>
         Assert.Equivalent(new RecommendationOptions().ToListSettings(), new ListSettings(), strict: true);
 

@@ -33,7 +33,7 @@ internal sealed class Demand(IReadOnlyList<GroupDemand> groups)
 
     /// <summary>
     /// Returns the groups whose last week exceeds what the three weeks before and the shop's growth lead one to expect,
-    /// by a standard deviation of a Poisson count. Without earlier demand, nothing is trending.
+    /// by two standard deviations of a Poisson count. Without earlier demand, nothing is trending.
     /// </summary>
     public ListItem[] GetTrending(int count)
     {
@@ -43,8 +43,12 @@ internal sealed class Demand(IReadOnlyList<GroupDemand> groups)
         var trending =
             from one in groups
             let expected = one.Sum(before) * growth
-            let deviations = (one.Sum(lastWeek) - expected) / MathF.Sqrt(expected + OrderWeight)
-            where one.WeekVisitors >= MinTrendVisitors && deviations >= 1
+            let visitorWeight = one.Sum(lastWeek) / one.WeekVisitors
+
+            // Both periods vary by chance, in steps of one visitor. The rest is a floor for rare products.
+            let variance = (visitorWeight * ((expected * (1 + growth)) + visitorWeight)) + OrderWeight
+            let deviations = (one.Sum(lastWeek) - expected) / MathF.Sqrt(variance)
+            where one.WeekVisitors >= MinTrendVisitors && deviations >= 2
             select new ListItem(one.ProductId, deviations);
         return TakeBest(trending, count);
     }

@@ -57,6 +57,7 @@ internal sealed class PopularLists(Catalogue catalogue)
         {
             var product = catalogue.Intern(item.ProductId);
             (product.IsPopular, product.Rank) = (isPopular[at], item.Score > 0 ? at : int.MaxValue);
+            product.Demand = item.Score;
         }
 
         catalogue.Ranked = [.. ranked.Where(item => item.Score > 0).Select(item => catalogue.Intern(item.ProductId))];
