@@ -118,7 +118,8 @@ public sealed class CarouselTests(DemoShop shop) : IAsyncLifetime
         await Cards.First.ClickAsync(new() { Button = MouseButton.Middle });
         await Cards.Nth(1).PressAsync("Enter");
 
-        await Page.WaitForURLAsync("**/products/a2");
+        await Expect(Page).ToHaveURLAsync($"{_site.Urls.Single()}/products/a2");
+        await Page.WaitForFunctionAsync("document.readyState === 'complete'");
         await AssertEventsAsync([.. shown, "Clicked a1", "Clicked a2"]);
     }
 

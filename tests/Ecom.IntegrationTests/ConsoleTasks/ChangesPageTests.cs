@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.Playwright;
@@ -34,7 +35,7 @@ public sealed class ChangesPageTests(DemoShop shop)
         await tab.CheckLayoutAsync("changes");
 
         await Link(tab.Card("Causes"), $"{Name} was out of stock for about 7 days").ClickAsync();
-        await tab.Page.WaitForURLAsync(url => url.Contains($"/sales?{Week}&filter=group", StringComparison.Ordinal));
+        await Expect(tab.Page).ToHaveURLAsync(new Regex(Regex.Escape($"/sales?{Week}&filter=group")));
         await tab.WaitUntilLoadedAsync();
     }
 

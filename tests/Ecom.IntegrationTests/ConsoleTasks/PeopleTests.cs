@@ -33,7 +33,7 @@ public sealed class PeopleTests(DemoShop shop)
         await ann.SeeAsync("The two passwords differ");
         await ann.CheckLayoutAsync("invitation");
         await ChoosePasswordAsync(ann, SignInForms.Password);
-        await ann.Page.WaitForURLAsync("**/stock");
+        await Expect(ann.Page).ToHaveURLAsync("/stock");
 
         await admin.FillAsync("Search", _email);
         await admin.SeeAsync("Active", admin.Row(_email));

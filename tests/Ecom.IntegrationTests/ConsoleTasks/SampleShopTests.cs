@@ -49,7 +49,7 @@ public sealed class SampleShopTests(DemoShop shop) : IDisposable
 
         await OpenUntilAsync(tab, "/shop/confirmation", "Because you");
         await page.GetByText("Start over as a new visitor").ClickAsync();
-        await page.WaitForURLAsync("**/shop");
+        await Expect(page).ToHaveURLAsync("/shop");
         await tab.WaitUntilLoadedAsync();
         await Expect(tab.Card("Recommended for you")).Not.ToContainTextAsync("Because you");
     }
