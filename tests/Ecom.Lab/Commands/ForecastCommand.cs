@@ -13,8 +13,8 @@ namespace Ecom.Lab.Commands;
 internal static class ForecastCommand
 {
     private static readonly Option<FileInfo?> _sales = File(
-        "--sales", "Sales of a shop, in the format of Online Retail (may be gzipped); without any "
-        + "file the shop that the demo simulates.");
+        "--sales", "Order lines as in Online Retail, or daily totals with the columns item, store, day, units and "
+        + "price. The default is a simulated shop.");
 
     private static readonly Option<DateOnly?> _until = new("--until")
     {
@@ -154,7 +154,7 @@ internal static class ForecastCommand
             return ShopDemand.FromSimulation(options, end);
         }
 
-        var shop = ShopDemand.FromRetail(sales);
+        var shop = ShopDemand.FromFile(sales);
         return until is { } day ? shop.Until(day) : shop;
     }
 

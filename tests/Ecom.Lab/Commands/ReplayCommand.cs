@@ -17,7 +17,7 @@ internal static class ReplayCommand
 
     private static readonly Option<FileInfo?> _sales = new("--sales")
     {
-        Description = "Sales of a shop, in the format of Online Retail (may be gzipped); default a simulated shop.",
+        Description = "Order lines or daily totals, as for evaluate forecast. The default is a simulated shop.",
     };
 
     private static readonly Option<DateOnly?> _until = new("--until")
@@ -111,7 +111,7 @@ internal static class ReplayCommand
             return simulate(parsed.GetValue(_seed), until ?? yesterday);
         }
 
-        var shop = ShopDemand.FromRetail(sales).WithoutBulk();
+        var shop = ShopDemand.FromFile(sales).WithoutBulk();
         return until is { } day ? shop.Until(day) : shop;
     }
 }

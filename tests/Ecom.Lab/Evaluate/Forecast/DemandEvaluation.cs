@@ -21,6 +21,7 @@ internal sealed class DemandEvaluation(
     private static readonly (string Name, int First, int Days)[] _periods =
     [
         ("8 days", 0, 8), ("90 days", 0, 90), ("month 3", 63, Month), ("month 6", 154, Month), ("month 12", 336, Month),
+        ("year", 0, DemandOutcome.Year),
     ];
 
     public async Task<EvaluationResult> RunAsync()
