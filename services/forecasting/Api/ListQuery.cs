@@ -1,5 +1,3 @@
-using Ecom.Forecasting.Sales;
-using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -46,19 +44,4 @@ internal static class ListQuery
             ? Invalid.Field("limit", $"limit must be between 1 and {maxSize}, skip at least 0.")
         : format is CsvFile.Json or CsvFile.Csv ? null
         : Invalid.Field("format", $"{CsvFile.Json} or {CsvFile.Csv}.");
-
-    /// <returns>Null if no category is requested, or if it or a subcategory contains a product.</returns>
-    public static async Task<ValidationProblem?> ValidateCategoryAsync(
-        StockStore catalogue, string? category, CancellationToken cancellation) =>
-        category is null || await catalogue.HasCategoryAsync(category, cancellation)
-            ? null
-            : Invalid.Field(
-                "category", $"No product is in the category \"{category}\": see GET /v1/demand?by=category.");
-
-    /// <returns>Null if no supplier is requested or the supplier exists.</returns>
-    public static async Task<ValidationProblem?> ValidateSupplierAsync(
-        SupplierStore suppliers, string? supplier, CancellationToken cancellation) =>
-        supplier is null || await suppliers.FindAsync(supplier, cancellation) is not null
-            ? null
-            : Invalid.Field("supplier", $"No supplier is called \"{supplier}\".");
 }

@@ -1,12 +1,12 @@
 using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Variants;
+using Ecom.Forecasting.Histories;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Backtests;
 
 /// <summary>
 /// Measures accuracy by learning and forecasting a sample of products at past origins, as a run would have done then.
-/// It is part of <see cref="ForecastJob"/>, which tests one origin whenever it has nothing else to do.
+/// It is part of the forecast job, which tests one origin whenever it has nothing else to do.
 /// </summary>
 internal sealed class ShopBacktest(
     BacktestStore store,

@@ -1,5 +1,4 @@
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -55,7 +54,7 @@ internal static class BuyingPlanEndpoints
         string format = CsvFile.Json)
     {
         var problem = ListQuery.ValidatePage(format, 0, null, MaxPageSize) ?? Validate("by", by, Order, Delivery)
-            ?? await ListQuery.ValidateSupplierAsync(suppliers, supplier, cancellation);
+            ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {
             return problem;
@@ -116,7 +115,7 @@ internal static class BuyingPlanEndpoints
         var problem = ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
             ?? Validate("by", by, Order, Delivery) ?? Validate("month", month, year.Names)
             ?? Validate("missing", missing, "cost", "stock", "supplier")
-            ?? await ListQuery.ValidateSupplierAsync(suppliers, supplier, cancellation);
+            ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {
             return problem;

@@ -1,6 +1,6 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Forecasts;
-using Ecom.Forecasting.Seasons;
+using Ecom.Forecasting.Histories;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Demand;
@@ -44,6 +44,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             completeDays > 0 ? product.Today : null,
             known.Demand?.Volatility);
         var (selected, forecast) = (plan.Selected, plan.Selected.Forecast);
+        var source = product.SeasonSource ?? product;
         return planned.Complete(new ProductForecast
         {
             ProductId = product.Sales.ProductId,
@@ -56,7 +57,8 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             Low95 = forecast.Low95,
             High95 = forecast.High95,
             Outlook = plan.Outlook,
-            Season = ForecastSeason.From(usual.Season, product.SeasonSource ?? product, origin),
+            Season = ForecastSeason.From(
+                usual.Season, source.Sales.ProductId, source is { IsMerged: true, Group: not null }, origin),
             Backtests = [.. selected.Backtests.Select(MethodBacktest.From)],
             ChangeKinds = [.. plan.Changes.Select(change => DemandWarnings.GetName(change.Kind))],
             ChangeWarning = DemandWarnings.Describe(plan.Changes, isGroup: product.Group is not null),

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
@@ -13,21 +14,6 @@ using Ecom.Shops;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Demand;
-
-/// <summary>The daily data of the shop as a whole.</summary>
-/// <param name="Lines">Order lines by day.</param>
-/// <param name="Calendar">The past and planned discounts.</param>
-internal sealed record ShopDays(IReadOnlyDictionary<DateOnly, long> Lines, SalesCalendar Calendar)
-{
-    /// <summary>The days on which the shop's sales differ from usual.</summary>
-    public EventCalendar Events { get; init; } = EventCalendar.None;
-
-    /// <summary>The 80th percentile of the units in an order line.</summary>
-    public int UsualUnits { get; init; } = 1;
-
-    /// <summary>Keeps the sales between the passes of learning. Without it, every read is fresh.</summary>
-    public SalesCache? Cache { get; init; }
-}
 
 /// <summary>Reads the demand of all active products in batches of whole groups.</summary>
 internal sealed class DemandReader(

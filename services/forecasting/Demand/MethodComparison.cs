@@ -1,6 +1,6 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Forecasts;
-using Ecom.Forecasting.Variants;
+using Ecom.Forecasting.Histories;
 
 namespace Ecom.Forecasting.Demand;
 

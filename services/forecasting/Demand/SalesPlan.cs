@@ -2,6 +2,7 @@ using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Inventory;
 using Ecom.Algorithms.Pricing;
 using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Seasons;
 using Ecom.Forecasting.Suppliers;
 

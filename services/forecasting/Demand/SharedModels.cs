@@ -3,6 +3,7 @@ using Ecom.Algorithms.Pricing;
 using Ecom.Algorithms.Seasons;
 using Ecom.Algorithms.Trees;
 using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Seasons;
 using Ecom.Forecasting.Variants;
 
@@ -56,7 +57,7 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
         if (SeasonalSales.CreateCalendar(shop, origin) is { } calendar)
         {
             var seasons = new SeasonTrainer(calendar);
-            await foreach (var (product, sales) in GroupDemand.MergeAsync(read(), shop, known).ConvertAllAsync(
+            await foreach (var (product, sales) in GroupDemand.MergeAsync(read(), shop, known.Prices).ConvertAllAsync(
                 one => (one, SeasonalSales.From(calendar, one, known.AtListPrice(one, shop), shop)), cancellation))
             {
                 seasons.Add(sales, SeasonalSales.GetCategories(product));
@@ -68,7 +69,7 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
         var learning = new DemandModelTrainer();
         var events = new EventLearning(shop.Events);
         var curves = new CategoryCurves();
-        await foreach (var (product, adjusted) in GroupDemand.MergeAsync(read(), shop, known, curves)
+        await foreach (var (product, adjusted) in GroupDemand.MergeAsync(read(), shop, known.Prices, curves)
             .ConvertAllAsync(one => (one, known.WithoutSeason(one, shop)), cancellation))
         {
             var (history, days, _, _) = adjusted;

@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Prices;
 
 namespace Ecom.Forecasting.Demand;

@@ -1,3 +1,5 @@
+using Ecom.Forecasting.Histories;
+
 namespace Ecom.Forecasting.Demand;
 
 /// <summary>A run's shop-wide data and models, which are enough to forecast any single product again.</summary>

@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Runs;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -92,7 +92,7 @@ internal static class EventEndpoints
         string eventId,
         EventRequest sent,
         EventStore events,
-        ForecastStore forecasts,
+        RunQueue runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -108,19 +108,19 @@ internal static class EventEndpoints
             return Invalid.Field("category", EventRequest.NoProduct);
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.Ok(saved);
     }
 
     private static async Task<Results<NoContent, NotFound>> DeleteEvent(
-        string eventId, EventStore events, ForecastStore forecasts, CancellationToken cancellation)
+        string eventId, EventStore events, RunQueue runs, CancellationToken cancellation)
     {
         if (!await events.DeleteAsync(eventId, cancellation))
         {
             return TypedResults.NotFound();
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.NoContent();
     }
 }

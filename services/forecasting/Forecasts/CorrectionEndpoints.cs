@@ -2,6 +2,7 @@ using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Bundles;
+using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -53,7 +54,7 @@ internal static class CorrectionEndpoints
         string productId,
         CorrectionRequest sent,
         CorrectionStore corrections,
-        ForecastStore forecasts,
+        RunQueue runs,
         SalesStore sales,
         BundleStore bundles,
         Shop shop,
@@ -74,19 +75,19 @@ internal static class CorrectionEndpoints
             return Invalid.Field("firstDay", CorrectionRequest.Overlap);
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.Ok(correction with { Warning = await bundles.FindWarningAsync([productId], cancellation) });
     }
 
     private static async Task<Results<NoContent, NotFound>> DeleteCorrection(
-        Guid correctionId, CorrectionStore corrections, ForecastStore forecasts, CancellationToken cancellation)
+        Guid correctionId, CorrectionStore corrections, RunQueue runs, CancellationToken cancellation)
     {
         if (!await corrections.DeleteAsync(correctionId, cancellation))
         {
             return TypedResults.NotFound();
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.NoContent();
     }
 }

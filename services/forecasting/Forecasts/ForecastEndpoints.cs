@@ -1,6 +1,6 @@
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -106,7 +106,7 @@ internal static class ForecastEndpoints
     {
         category = CategoryPath.CleanFilter(category);
         var problem = ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
-            ?? await ListQuery.ValidateCategoryAsync(catalogue, category, cancellation);
+            ?? await CategoryQuery.ValidateAsync(catalogue, category, cancellation);
         if (problem is not null)
         {
             return problem;
@@ -133,12 +133,12 @@ internal static class ForecastEndpoints
     }
 
     private static async Task<Ok<IReadOnlyList<ForecastRun>>> GetForecastRuns(
-        ForecastStore forecasts, CancellationToken cancellation) =>
-        TypedResults.Ok(await forecasts.ReadRunsAsync(20, cancellation));
+        RunQueue runs, CancellationToken cancellation) =>
+        TypedResults.Ok(await runs.ReadRunsAsync(20, cancellation));
 
     private static async Task<Accepted<ForecastRun>> PostForecastRun(
-        ForecastStore forecasts, CancellationToken cancellation) =>
-        TypedResults.Accepted("/v1/forecast-runs", await forecasts.RequestRunAsync(cancellation));
+        RunQueue runs, CancellationToken cancellation) =>
+        TypedResults.Accepted("/v1/forecast-runs", await runs.RequestRunAsync(cancellation));
 }
 
 /// <summary>The expected units on one day, with the 80 % and 95 % intervals.</summary>

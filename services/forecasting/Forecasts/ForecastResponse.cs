@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Forecasting.Seasons;
 
 namespace Ecom.Forecasting.Forecasts;
 

@@ -3,11 +3,8 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Contracts.Forecasts;
-using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Sales;
-using Ecom.Forecasting.Seasons;
 using Ecom.Messaging;
-using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -26,14 +23,6 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
                or (@change = '{DemandWarnings.Any}' and change_warning is not null))
           and (@search::text is null or strpos(lower(product_id), lower(@search)) > 0
                or strpos(lower(name), lower(@search)) > 0)
-        """;
-
-    // A single statement, so that a request is not lost if a run ends concurrently.
-    private const string Queue = """
-        insert into forecast_runs (state) values ('queued')
-        on conflict ((true)) where state in ('queued', 'running')
-        do update set again = forecast_runs.again or @again
-        returning *
         """;
 
     static ForecastStore()
@@ -188,21 +177,6 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         database.ExecuteScalarAsync<long>(
             $"select count(*) {Matching}", new { category, search, change, now = clock.GetUtcNow() }, cancellation);
 
-    /// <summary>Requests a run. If one is already queued or running, it is returned instead.</summary>
-    public async Task<ForecastRun> RequestRunAsync(CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        var run = await connection.QuerySingleAsync<ForecastRun>(Queue, new { again = false }, cancellation);
-        await connection.AuditAsync($"forecast-run:{run.RunId}", null, new { run.State }, cancellation);
-        await transaction.CommitAsync(cancellation);
-        return run;
-    }
-
-    /// <summary>Requests a run that uses all current data. If one is already in progress, another follows it.</summary>
-    public Task RequestFreshRunAsync(CancellationToken cancellation) =>
-        database.ExecuteAsync(Queue, new { again = true }, cancellation);
-
     /// <summary>Whether an older release has stored forecasts without the coming year.</summary>
     public Task<bool> LacksOutlooksAsync(CancellationToken cancellation)
     {
@@ -212,13 +186,6 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             """;
 
         return database.ExecuteScalarAsync<bool>(Sql, null, cancellation);
-    }
-
-    /// <summary>The newest runs, newest first.</summary>
-    public async Task<IReadOnlyList<ForecastRun>> ReadRunsAsync(int count, CancellationToken cancellation)
-    {
-        return await database.QueryAsync<ForecastRun>(
-            "select * from forecast_runs order by run_id desc limit @count", new { count }, cancellation);
     }
 
     /// <summary>
@@ -341,24 +308,4 @@ internal sealed record LastRun
 
     /// <summary>Whether sales or the method of any product changed since it was forecast.</summary>
     public required bool HasStale { get; init; }
-}
-
-/// <summary>One forecasting pass over all products.</summary>
-internal sealed record ForecastRun
-{
-    /// <summary>The sequence number of the run.</summary>
-    public required long RunId { get; init; }
-
-    /// <summary>The state: queued, running or succeeded.</summary>
-    public required string State { get; init; }
-
-    /// <summary>The ID of the last product processed.</summary>
-    public required string ProductCursor { get; init; }
-
-    /// <summary>The number of products processed.</summary>
-    public required int Products { get; init; }
-
-    public required DateTimeOffset RequestedAt { get; init; }
-
-    public DateTimeOffset? FinishedAt { get; init; }
 }

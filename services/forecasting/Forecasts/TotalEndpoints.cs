@@ -50,7 +50,7 @@ internal static class TotalEndpoints
         var problem = !DemandTotalReader.Groups.Contains(by)
             ? Invalid.Field("by", $"One of {string.Join(", ", DemandTotalReader.Groups)}.")
             : ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
-                ?? await ListQuery.ValidateCategoryAsync(catalogue, category, cancellation);
+                ?? await CategoryQuery.ValidateAsync(catalogue, category, cancellation);
         if (problem is not null)
         {
             return problem;

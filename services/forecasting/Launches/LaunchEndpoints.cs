@@ -1,6 +1,6 @@
 using System.Security.Claims;
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Runs;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -74,7 +74,7 @@ internal static class LaunchEndpoints
         string id,
         LaunchRequest sent,
         LaunchStore launches,
-        ForecastStore forecasts,
+        RunQueue runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -89,20 +89,20 @@ internal static class LaunchEndpoints
             return Invalid.Field(field, problem);
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         var saved = await launches.ReadAllAsync(id, 0, int.MaxValue, cancellation);
         return TypedResults.Ok(saved.Find(launch => launch.Id == id));
     }
 
     private static async Task<Results<NoContent, NotFound>> DeleteLaunch(
-        string id, LaunchStore launches, ForecastStore forecasts, CancellationToken cancellation)
+        string id, LaunchStore launches, RunQueue runs, CancellationToken cancellation)
     {
         if (!await launches.DeleteAsync(id, cancellation))
         {
             return TypedResults.NotFound();
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.NoContent();
     }
 }

@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.PricePlans;
+using Ecom.Forecasting.Runs;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -77,7 +77,7 @@ internal static class MarkdownEndpoints
         PricedProductReader products,
         MarkdownPlanner planner,
         PricePlanStore plans,
-        ForecastStore forecasts,
+        RunQueue runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -102,7 +102,7 @@ internal static class MarkdownEndpoints
             return TypedResults.Problem(conflict, statusCode: StatusCodes.Status409Conflict);
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.Created($"/v1/markdowns/{plan.PlanId}", Markdown.From(plan, plans.Today));
     }
 

@@ -1,6 +1,7 @@
 using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Sheets;
 using Ecom.Shops;
 
 namespace Ecom.Forecasting.PlanFiles;

@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Sheets;
 
 namespace Ecom.Forecasting.PlanFiles;
 

@@ -3,7 +3,9 @@ using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Sheets;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -77,21 +79,11 @@ internal static class PlanFileEndpoints
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 
-    /// <summary>Accepts the media types of sheets. The content decides how a file is read.</summary>
-    public static RouteHandlerBuilder AcceptsSheet(this RouteHandlerBuilder endpoint) => endpoint
-        .WithBodyLimit(BodyLimits.Bulk)
-        .Accepts<string>(
-            "text/csv",
-            "text/tab-separated-values",
-            "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-            "application/vnd.ms-excel",
-            "application/octet-stream");
-
     private static async Task<Ok<FileResponse>> PutPromotions(
         HttpRequest request,
         PromotionStore promotions,
         BundleStore bundles,
-        ForecastStore forecasts,
+        RunQueue runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -99,7 +91,7 @@ internal static class PlanFileEndpoints
         var file = await PlanFile.ReadAsync(request, PromotionFile.Required, PromotionFile.Optional, cancellation);
         await new PromotionFile(file, promotions, bundles).SaveAsync(
             user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation);
-        return await RespondAsync(file, forecasts, cancellation);
+        return await RespondAsync(file, runs, cancellation);
     }
 
     private static async Task<Ok<FileResponse>> PutCorrections(
@@ -107,7 +99,7 @@ internal static class PlanFileEndpoints
         CorrectionStore corrections,
         BundleStore bundles,
         SalesStore sales,
-        ForecastStore forecasts,
+        RunQueue runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -117,13 +109,13 @@ internal static class PlanFileEndpoints
             request, ["productId", "factor", "firstDay", "lastDay", "reason"], [], cancellation);
         await new CorrectionFile(file, corrections, sales, bundles, shop, clock).SaveAsync(
             user.Identity?.Name ?? "unknown", cancellation);
-        return await RespondAsync(file, forecasts, cancellation);
+        return await RespondAsync(file, runs, cancellation);
     }
 
     private static async Task<Ok<FileResponse>> PutEvents(
         HttpRequest request,
         EventStore events,
-        ForecastStore forecasts,
+        RunQueue runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -131,13 +123,13 @@ internal static class PlanFileEndpoints
         var file = await PlanFile.ReadAsync(
             request, ["kind", "firstDay"], ["id", "name", "lastDay", "category"], cancellation);
         await new EventFile(file, events).SaveAsync(user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation);
-        return await RespondAsync(file, forecasts, cancellation);
+        return await RespondAsync(file, runs, cancellation);
     }
 
     private static async Task<Ok<FileResponse>> PutPrices(
         HttpRequest request,
         PriceStore prices,
-        ForecastStore forecasts,
+        RunQueue runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -145,7 +137,7 @@ internal static class PlanFileEndpoints
     {
         var file = await PlanFile.ReadAsync(request, ["productId", "firstDay", "price"], [], cancellation);
         await new PriceFile(file, prices, shop, clock).SaveAsync(user.Identity?.Name ?? "unknown", cancellation);
-        return await RespondAsync(file, forecasts, cancellation);
+        return await RespondAsync(file, runs, cancellation);
     }
 
     private static async Task<Ok<FileResponse>> PutSupplies(
@@ -153,7 +145,7 @@ internal static class PlanFileEndpoints
         SupplyStore supplies,
         SalesStore sales,
         SupplierStore suppliers,
-        ForecastStore forecasts,
+        RunQueue runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -163,13 +155,13 @@ internal static class PlanFileEndpoints
         var file = await PlanFile.ReadAsync(request, SupplyFile.Required, SupplyFile.Optional, cancellation);
         await new SupplyFile(file, supplies, suppliers, sales, shop).SaveAsync(
             user.Identity?.Name ?? "unknown", now, cancellation);
-        return await RespondAsync(file, forecasts, cancellation);
+        return await RespondAsync(file, runs, cancellation);
     }
 
     private static async Task<Ok<FileResponse>> PutSuppliers(
         HttpRequest request,
         SupplierStore suppliers,
-        ForecastStore forecasts,
+        RunQueue runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -178,16 +170,16 @@ internal static class PlanFileEndpoints
         var file = await PlanFile.ReadAsync(request, SupplierFile.Required, SupplierFile.Optional, cancellation);
         await new SupplierFile(file, suppliers, shop).SaveAsync(
             user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation);
-        return await RespondAsync(file, forecasts, cancellation);
+        return await RespondAsync(file, runs, cancellation);
     }
 
     private static async Task<Ok<FileResponse>> RespondAsync(
-        PlanFile file, ForecastStore forecasts, CancellationToken cancellation)
+        PlanFile file, RunQueue runs, CancellationToken cancellation)
     {
         var response = file.ToResponse();
         if (response.Taken > 0)
         {
-            await forecasts.RequestFreshRunAsync(cancellation);
+            await runs.RequestFreshRunAsync(cancellation);
         }
 
         return TypedResults.Ok(response);

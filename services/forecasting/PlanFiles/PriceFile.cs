@@ -1,4 +1,6 @@
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Pricing;
+using Ecom.Forecasting.Sheets;
 using Ecom.Shops;
 
 namespace Ecom.Forecasting.PlanFiles;

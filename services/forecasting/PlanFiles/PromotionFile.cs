@@ -1,5 +1,7 @@
 using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Pricing;
+using Ecom.Forecasting.Sheets;
 
 namespace Ecom.Forecasting.PlanFiles;
 

@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Sheets;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Import.Tables;
 using Ecom.Shops;

@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Sheets;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Shops;
 

@@ -1,5 +1,5 @@
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Runs;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -93,7 +93,7 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
     }
 
     private async Task<Results<Ok<T>, NotFound, ProblemHttpResult>> CancelAsync(
-        Guid id, PricePlanStore plans, ForecastStore forecasts, CancellationToken cancellation)
+        Guid id, PricePlanStore plans, RunQueue runs, CancellationToken cancellation)
     {
         if (await plans.FindAsync(kind, id, cancellation) is not { } plan)
         {
@@ -107,7 +107,7 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
         }
 
         await plans.CancelAsync(id, cancellation);
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.Ok(toResponse(plan with { CancelledOn = plans.Today }, plans.Today));
     }
 

@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.PricePlans;
+using Ecom.Forecasting.Runs;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Storage.Audit;
@@ -51,7 +51,7 @@ internal static class PriceTestEndpoints
         PricedProductReader products,
         PriceTestPlanner planner,
         PricePlanStore plans,
-        ForecastStore forecasts,
+        RunQueue runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -77,7 +77,7 @@ internal static class PriceTestEndpoints
             return TypedResults.Problem(conflict, statusCode: StatusCodes.Status409Conflict);
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.Created($"/v1/price-tests/{plan.PlanId}", PriceTest.From(plan, plans.Today));
     }
 

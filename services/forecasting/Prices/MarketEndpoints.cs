@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Ecom.Contracts.Forecasts;
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.PlanFiles;
+using Ecom.Forecasting.Sheets;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;

@@ -43,7 +43,7 @@ internal static class PriceRuleEndpoints
             return Invalid.Field(field, problem);
         }
 
-        if (await ListQuery.ValidateCategoryAsync(catalogue, rules.Category, cancellation) is { } unknown)
+        if (await CategoryQuery.ValidateAsync(catalogue, rules.Category, cancellation) is { } unknown)
         {
             return unknown;
         }

@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.PlanFiles;
-using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Sheets;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -109,7 +108,7 @@ internal static class PurchaseEndpoints
     {
         var problem = ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
             ?? ListQuery.Validate(PurchaseOrderStore.States, state, format, paging.Offset, limit)
-            ?? await ListQuery.ValidateSupplierAsync(suppliers, supplier, cancellation);
+            ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {
             return problem;

@@ -1,4 +1,4 @@
-using Ecom.Forecasting.PlanFiles;
+using Ecom.Forecasting.Sheets;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Import.Tables;
 using Ecom.Shops;

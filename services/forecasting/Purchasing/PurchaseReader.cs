@@ -1,4 +1,3 @@
-using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Shops;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Claims;
 using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Purchasing;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -71,7 +72,7 @@ internal static class PurchaseOrderEndpoints
         int? limit = null)
     {
         var problem = ListQuery.Validate(PurchaseOrderStore.States, state, format, paging.Offset, limit)
-            ?? await ListQuery.ValidateSupplierAsync(suppliers, supplier, cancellation);
+            ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {
             return problem;
@@ -114,7 +115,7 @@ internal static class PurchaseOrderEndpoints
     {
         var problem = OrderRules.Validate(order.Quantity, order.ExpectedAt, clock)
             ?? (order.UnitCost < 0 ? Invalid.Field("unitCost", "At least 0.") : null)
-            ?? await ListQuery.ValidateSupplierAsync(suppliers, order.Supplier, cancellation);
+            ?? await SupplierQuery.ValidateAsync(suppliers, order.Supplier, cancellation);
         if (problem is not null)
         {
             return problem;

@@ -71,7 +71,7 @@ internal static class ReorderEndpoints
         int? limit = null)
     {
         var problem = ListQuery.Validate(_states, state, format, paging.Offset, limit)
-            ?? await ListQuery.ValidateSupplierAsync(suppliers, supplier, cancellation);
+            ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {
             return problem;

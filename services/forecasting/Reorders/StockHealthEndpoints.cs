@@ -132,8 +132,8 @@ internal static class StockHealthEndpoints
 
         public async Task<ValidationProblem?> ValidateAsync(CancellationToken cancellation) =>
             ToFilter() is { AbcClass: null or "A" or "B" or "C" } filter
-                ? await ListQuery.ValidateSupplierAsync(Suppliers, Supplier, cancellation)
-                    ?? await ListQuery.ValidateCategoryAsync(Catalogue, filter.Category, cancellation)
+                ? await SupplierQuery.ValidateAsync(Suppliers, Supplier, cancellation)
+                    ?? await CategoryQuery.ValidateAsync(Catalogue, filter.Category, cancellation)
                 : Invalid.Field("abcClass", "Use A, B or C.");
     }
 }

@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -1,5 +1,4 @@
 using Ecom.Contracts.Orders;
-using Ecom.Forecasting.Forecasts;
 using Ecom.Messaging;
 using Ecom.Shops;
 using Ecom.Storage.Orders;

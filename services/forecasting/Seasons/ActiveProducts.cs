@@ -1,5 +1,5 @@
 using Ecom.Algorithms.Seasons;
-using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Histories;
 
 namespace Ecom.Forecasting.Seasons;
 

@@ -1,6 +1,6 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Seasons;
-using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Histories;
 using Ecom.Shops.Cleaning;
 
 namespace Ecom.Forecasting.Seasons;

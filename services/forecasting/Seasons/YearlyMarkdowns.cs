@@ -1,4 +1,4 @@
-using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Prices;
 
 namespace Ecom.Forecasting.Seasons;

@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Runs;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -50,7 +50,7 @@ internal static class SupplierEndpoints
         string supplierId,
         SupplierRequest sent,
         SupplierStore suppliers,
-        ForecastStore forecasts,
+        RunQueue runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -79,12 +79,12 @@ internal static class SupplierEndpoints
         }
 
         await suppliers.SaveAsync(supplier, cancellation);
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.Ok((await suppliers.FindAsync(supplierId, cancellation))!);
     }
 
     private static async Task<Results<NoContent, NotFound, ProblemHttpResult>> DeleteSupplier(
-        string supplierId, SupplierStore suppliers, ForecastStore forecasts, CancellationToken cancellation)
+        string supplierId, SupplierStore suppliers, RunQueue runs, CancellationToken cancellation)
     {
         if (await suppliers.FindAsync(supplierId, cancellation) is null)
         {
@@ -101,7 +101,7 @@ internal static class SupplierEndpoints
                 statusCode: StatusCodes.Status409Conflict);
         }
 
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.NoContent();
     }
 }

@@ -1,7 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Runs;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Shops;
@@ -64,7 +64,7 @@ internal static class SupplyEndpoints
         SupplyRequest sent,
         SupplyStore supplies,
         SupplierStore suppliers,
-        ForecastStore forecasts,
+        RunQueue runs,
         IOptions<ForecastingOptions> options,
         Shop shop,
         ClaimsPrincipal user,
@@ -102,7 +102,7 @@ internal static class SupplyEndpoints
         }
 
         await supplies.SaveAsync(supply, cancellation);
-        await forecasts.RequestFreshRunAsync(cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
         return TypedResults.Ok(SupplyResponse.From(
             productId, await supplies.FindAsync(productId, cancellation), options.Value));
     }

@@ -1,6 +1,7 @@
 using Ecom.Algorithms.Forecasting;
-using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Histories;
+using Ecom.Forecasting.Sales;
 
 namespace Ecom.Forecasting.Variants;
 
@@ -22,14 +23,16 @@ internal sealed class GroupDemand
 
     /// <param name="members">The variants, including those that are no longer sold.</param>
     /// <param name="shop">The shop's daily data.</param>
-    /// <param name="known">The models learnt from all products.</param>
+    /// <param name="prices">The response of demand to price.</param>
+    /// <param name="curves">The size curves of the categories.</param>
     /// <param name="origin">The last complete day.</param>
     /// <param name="start">The first day to use, or null for that of the first sale.</param>
     /// <param name="model">A group whose size curve is expected, or null for the category's.</param>
     public GroupDemand(
         IReadOnlyList<ProductHistory> members,
         ShopDays shop,
-        SharedModels known,
+        PriceResponses prices,
+        CategoryCurves curves,
         DateOnly origin,
         DateOnly? start = null,
         GroupDemand? model = null)
@@ -37,8 +40,8 @@ internal sealed class GroupDemand
         var first = start ?? members.Min(member => member.Series.Days.FirstOrDefault(DateOnly.MaxValue));
         _days = [.. Enumerable.Range(0, Math.Max(0, origin.DayNumber - first.DayNumber + 1)).Select(first.AddDays)];
         var parts = members.ToLookup(one => members.Count > 1 && one.IsUnassigned);
-        _unassigned = VariantDays.From([.. parts[true]], _days, shop, known.Prices);
-        Variants = VariantDays.From([.. parts[false]], _days, shop, known.Prices);
+        _unassigned = VariantDays.From([.. parts[true]], _days, shop, prices);
+        Variants = VariantDays.From([.. parts[false]], _days, shop, prices);
         var lead = Variants.MaxBy(variant => variant.Units.Sum())!.Product;
         Category = lead.Prices.Category;
 
@@ -49,7 +52,7 @@ internal sealed class GroupDemand
         }
 
         Shares = Normalize(
-            SizeCurve.Fit(Variants, value => inherited.Refine(known.Curves.Find(Category, value), value)), origin);
+            SizeCurve.Fit(Variants, value => inherited.Refine(curves.Find(Category, value), value)), origin);
         History = Merge(lead, shop);
     }
 
@@ -68,10 +71,10 @@ internal sealed class GroupDemand
     /// <summary>Replaces the variants of each group, which must be adjacent, by the group's history.</summary>
     /// <param name="products">Products that have sales.</param>
     /// <param name="shop">The shop's daily data.</param>
-    /// <param name="known">The models learnt so far.</param>
+    /// <param name="prices">The response of demand to price.</param>
     /// <param name="curves">Learns from each group, unless it is null.</param>
     public static async IAsyncEnumerable<ProductHistory> MergeAsync(
-        IAsyncEnumerable<ProductHistory> products, ShopDays shop, SharedModels known, CategoryCurves? curves = null)
+        IAsyncEnumerable<ProductHistory> products, ShopDays shop, PriceResponses prices, CategoryCurves? curves = null)
     {
         var members = new List<ProductHistory>();
         await foreach (var product in products)
@@ -97,7 +100,8 @@ internal sealed class GroupDemand
                 return members[0];
             }
 
-            var group = new GroupDemand(members, shop, known, members.Max(one => one.Series.Days.LastOrDefault()));
+            var lastDay = members.Max(one => one.Series.Days.LastOrDefault());
+            var group = new GroupDemand(members, shop, prices, new CategoryCurves(), lastDay);
             curves?.Add(group);
             return group.HasSales ? group.History : members[0];
         }

@@ -1,6 +1,6 @@
 using System.Numerics.Tensors;
 using Ecom.Algorithms.Pricing;
-using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Histories;
 
 namespace Ecom.Forecasting.Variants;
 

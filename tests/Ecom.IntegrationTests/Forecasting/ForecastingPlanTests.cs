@@ -5,9 +5,10 @@ using Ecom.Forecasting;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Outlooks;
 using Ecom.Forecasting.Prices;
-using Ecom.Forecasting.Prices.Advice;
+using Ecom.Forecasting.Pricing;
 using Ecom.Forecasting.Purchasing;
 using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Forecasting.Variants;
@@ -221,8 +222,8 @@ public sealed partial class ForecastingPlanTests(Backends backends)
     [Fact]
     public async Task A_run_reads_the_sales_of_its_next_products_only()
     {
-        await AssertCheapAsync<ForecastStore>(store => store.ReadRunsAsync(1, default));
-        await AssertCheapAsync<ForecastStore>(store => store.RequestRunAsync(default));
+        await AssertCheapAsync<RunQueue>(store => store.ReadRunsAsync(1, default));
+        await AssertCheapAsync<RunQueue>(store => store.RequestRunAsync(default));
         await AssertCheapAsync<ForecastStore>(store => store.FindLastRunAsync(default));
         var window = new SalesWindow(_today.AddDays(-730), _today.AddDays(-180), _today.AddDays(-1), _today, 1);
 

@@ -1,4 +1,4 @@
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Runs;
 using Ecom.Storage.Postgres;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -26,7 +26,7 @@ public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
         await services.GetRequiredService<NpgsqlDataSource>()
             .ExecuteAsync(EndImmediately, null, CancellationToken.None);
 
-        var run = await services.GetRequiredService<ForecastStore>().RequestRunAsync(CancellationToken.None);
+        var run = await services.GetRequiredService<RunQueue>().RequestRunAsync(CancellationToken.None);
 
         Assert.Equal(1, await shop.CountAsync($"forecast_runs where run_id = {run.RunId}"));
     }

@@ -5,7 +5,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
-using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Refresh;
 using Ecom.Forecasting.Reorders;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

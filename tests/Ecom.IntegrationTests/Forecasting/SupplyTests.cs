@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Runs;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
@@ -52,7 +52,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3);
         await Shop.ForecastAsync("tea", f => f.ReorderPoint < 30);
         await Shop.PassAsync(0);
-        var store = Shop.Service.Services.GetRequiredService<ForecastStore>();
+        var store = Shop.Service.Services.GetRequiredService<RunQueue>();
         var runs = await Shop.CountAsync("forecast_runs");
 
         await store.RequestRunAsync(CancellationToken.None);

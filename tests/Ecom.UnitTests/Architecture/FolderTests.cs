@@ -24,6 +24,12 @@ public sealed class FolderTests
             "DataHealth", "Events", "Formats", "Imports", "Connectors", "Privacy", "Retention", "Operations",
             "Restores", "Scripts",
         ],
+        ["Forecasting"] =
+        [
+            "Api", "Sheets", "Runs", "Launches", "Bundles", "Sales", "Returns", "Events", "Suppliers", "Prices",
+            "Forecasts", "Histories", "Seasons", "Variants", "Demand", "Backtests", "Refresh", "Outlooks", "PricePlans",
+            "Purchasing", "Reorders", "BuyingPlans", "Pricing", "PriceTests", "Markdowns", "PlanFiles",
+        ],
         ["Training"] = ["Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring"],
         ["Profiling"] =
         [

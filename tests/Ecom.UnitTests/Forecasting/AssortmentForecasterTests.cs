@@ -1,11 +1,11 @@
 using Ecom.Forecasting;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
-using Ecom.Forecasting.Variants;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Forecasting;

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization.Metadata;
 using Ecom.Forecasting.BuyingPlans;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Outlooks;
-using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Pricing;
 using Ecom.Forecasting.Purchasing;
 using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Suppliers;

@@ -2,7 +2,9 @@ using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Sales;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Forecasting;

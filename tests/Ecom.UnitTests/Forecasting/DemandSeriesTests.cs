@@ -1,5 +1,4 @@
-using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Sales;
 
 namespace Ecom.UnitTests.Forecasting;

@@ -3,11 +3,10 @@ using Ecom.Algorithms.Pricing;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Backtests;
 using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
-using Ecom.Forecasting.Variants;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 

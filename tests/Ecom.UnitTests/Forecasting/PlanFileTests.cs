@@ -1,5 +1,5 @@
 using System.Text;
-using Ecom.Forecasting.PlanFiles;
+using Ecom.Forecasting.Sheets;
 using Ecom.Shops;
 using Ecom.UnitTests.Import;
 using Microsoft.AspNetCore.Http;

@@ -1,5 +1,5 @@
 using Ecom.Forecasting.Prices;
-using Ecom.Forecasting.Prices.Advice;
+using Ecom.Forecasting.Pricing;
 
 namespace Ecom.UnitTests.Forecasting;
 

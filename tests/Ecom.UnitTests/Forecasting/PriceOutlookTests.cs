@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Pricing;
 
 namespace Ecom.UnitTests.Forecasting;
 

@@ -1,8 +1,9 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Events;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Sales;
 
 namespace Ecom.UnitTests.Forecasting;
 

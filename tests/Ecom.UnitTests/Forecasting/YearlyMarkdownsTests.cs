@@ -1,6 +1,6 @@
-using Ecom.Forecasting.Demand;
-using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Seasons;
 
 namespace Ecom.UnitTests.Forecasting;

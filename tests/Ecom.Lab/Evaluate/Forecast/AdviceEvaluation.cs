@@ -1,7 +1,7 @@
 using Ecom.Algorithms.Pricing;
 using Ecom.Forecasting.Prices;
-using Ecom.Forecasting.Prices.Advice;
 using Ecom.Forecasting.Prices.History;
+using Ecom.Forecasting.Pricing;
 using Ecom.Simulator;
 
 namespace Ecom.Lab.Evaluate.Forecast;

@@ -1,12 +1,12 @@
 using Ecom.Forecasting;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Prices.History;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Seasons;
-using Ecom.Forecasting.Variants;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Lab.Evaluate.Forecast;

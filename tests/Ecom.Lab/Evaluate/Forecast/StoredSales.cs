@@ -1,4 +1,3 @@
-using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Sales;
 
 namespace Ecom.Lab.Evaluate.Forecast;

@@ -1,0 +1,19 @@
+using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Prices;
+
+namespace Ecom.Forecasting.Histories;
+
+/// <summary>The daily data of the shop as a whole.</summary>
+/// <param name="Lines">Order lines by day.</param>
+/// <param name="Calendar">The past and planned discounts.</param>
+internal sealed record ShopDays(IReadOnlyDictionary<DateOnly, long> Lines, SalesCalendar Calendar)
+{
+    /// <summary>The days on which the shop's sales differ from usual.</summary>
+    public EventCalendar Events { get; init; } = EventCalendar.None;
+
+    /// <summary>The 80th percentile of the units in an order line.</summary>
+    public int UsualUnits { get; init; } = 1;
+
+    /// <summary>Keeps the sales between the passes of learning. Without it, every read is fresh.</summary>
+    public SalesCache? Cache { get; init; }
+}

@@ -1,0 +1,108 @@
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Sales;
+using Ecom.Hosting.Http;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
+using Ecom.Shops.Cleaning;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Pricing;
+
+/// <summary>Endpoints for the price advice of one product and of a whole range.</summary>
+internal static class AdviceEndpoints
+{
+    private const int MaxPageSize = 100_000;
+
+    private static readonly SortFields<Func<PriceAdvice, object?>> _sortFields = new(
+        ("expectedGain", advice => advice.ExpectedGain),
+        ("chanceOfGain", advice => advice.ChanceOfGain),
+        ("revenue", advice => advice.Revenue),
+        ("price", advice => advice.Price),
+        ("name", advice => advice.Name));
+
+    public static void MapPriceAdvice(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/price-advice", ListPriceAdvice)
+            .WithName(nameof(ListPriceAdvice))
+            .WithParameter("action", "Lists only this advice: raise, lower, keep or test.")
+            .WithParameter("search", "Text that the name or a product id must contain, ignoring case.")
+            .WithParameter("sort", _sortFields.Description)
+            .WithSummary("Lists price advice, highest expected gain first.")
+            .WithDescription("Variants of a group that share a price are one row. `format=csv` returns a CSV file.")
+            .RequireScope(Scopes.Read, Scopes.View);
+        app.MapGet("/v1/products/{productId}/price-advice", GetPriceAdvice)
+            .WithName(nameof(GetPriceAdvice))
+            .ProducesErrors(404)
+            .WithSummary("Advises whether to raise, lower, keep or test a product's price.")
+            .RequireScope(Scopes.Read, Scopes.View);
+    }
+
+    private static async Task<Results<Ok<PriceAdvice>, ProblemHttpResult>> GetPriceAdvice(
+        string productId, OfferReader offers, CancellationToken cancellation) =>
+        await offers.FindAsync(productId, cancellation) is { } offer
+            ? TypedResults.Ok(new PriceAdvisor(offer).Advise() with { ProductId = productId })
+            : TypedResults.Problem(
+                title: "No advice",
+                detail: "Advice needs a product that is on sale, has a list price and is not a bundle.",
+                statusCode: StatusCodes.Status404NotFound);
+
+    private static async Task<Results<Ok<IReadOnlyList<PriceAdvice>>, FileContentHttpResult, ValidationProblem>>
+        ListPriceAdvice(
+        OfferReader offers,
+        StockStore catalogue,
+        Shop shop,
+        [AsParameters] OffsetPaging paging,
+        CancellationToken cancellation,
+        string? category = null,
+        string? action = null,
+        string? search = null,
+        string sort = "-expectedGain",
+        string format = CsvFile.Json,
+        int? limit = null)
+    {
+        category = CategoryPath.CleanFilter(category);
+        var problem = action is not null && !PriceAdvice.Actions.Contains(action)
+            ? Invalid.Field("action", $"Must be one of {string.Join(", ", PriceAdvice.Actions)}.")
+            : ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
+                ?? await CategoryQuery.ValidateAsync(catalogue, category, cancellation);
+        if (problem is not null)
+        {
+            return problem;
+        }
+
+        bool Matches(string? text) => text?.Contains(search ?? "", StringComparison.OrdinalIgnoreCase) == true;
+        var found = (await offers.ReadAsync(category, cancellation))
+            .Where(offer => Matches(offer.Name) || offer.Variants.Any(variant => Matches(variant.ProductId)))
+            .Select(offer => new PriceAdvisor(offer).Advise())
+            .Where(advice => action is null || advice.Action == action)
+            .OrderByDescending(advice => advice.Revenue)
+            .ToArray();
+        var count = ListQuery.MaxRows(format, limit);
+        var rows = await paging.PageAsync(
+            [.. _sortFields.Apply(found, sort).Skip(paging.Offset).Take(count)],
+            count,
+            () => Task.FromResult(found.LongLength));
+        return format == CsvFile.Json ? TypedResults.Ok(rows) : ToCsv(rows, (decimal)Math.Pow(10, shop.MinorDigits));
+    }
+
+    // With one line for each variant and decimal amounts, the file can be edited into a sheet of prices.
+    private static FileContentHttpResult ToCsv(IReadOnlyList<PriceAdvice> rows, decimal unit) => CsvFile.Create(
+        "price-advice",
+        rows.SelectMany(row => row.ProductIds.Select(id => row with { ProductId = id })),
+        ("productId", row => row.ProductId),
+        ("name", row => row.Name),
+        ("category", row => row.Category),
+        ("action", row => row.Action),
+        ("priceToday", row => row.Price / unit),
+        ("advisedPrice", row => row.AdvisedPrice / unit),
+        ("expectedGain", row => row.ProductId == row.ProductIds[0] ? row.ExpectedGain / unit : null),
+        ("chanceOfGain", row => row.ChanceOfGain),
+        ("minTried", row => row.MinTried / unit),
+        ("maxTried", row => row.MaxTried / unit),
+        ("marketPrice", row => row.MarketPrice / unit),
+        ("testPrice", row => row.Test?.Price / unit),
+        ("limit", row => row.Limit),
+        ("reason", row => row.Reason));
+}

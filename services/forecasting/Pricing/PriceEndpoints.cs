@@ -1,0 +1,298 @@
+using System.ComponentModel;
+using System.Security.Claims;
+using System.Text.Json.Serialization;
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Runs;
+using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Suppliers;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
+using Ecom.Storage.Audit;
+using Microsoft.AspNetCore.Http.HttpResults;
+using Microsoft.Extensions.Options;
+
+namespace Ecom.Forecasting.Pricing;
+
+/// <summary>Endpoints for prices, price elasticity and what-if analysis.</summary>
+internal static class PriceEndpoints
+{
+    private const int MaxDays = 3_650;
+
+    public static void MapPrices(this IEndpointRouteBuilder app)
+    {
+        app.MapGet("/v1/products/{productId}/prices", GetPrices)
+            .WithName(nameof(GetPrices))
+            .WithParameter("days", "The number of past days of sales to return, from 1 to 3,650.")
+            .ProducesErrors(404)
+            .WithSummary("Returns a product's list prices, daily paid prices and price elasticity.")
+            .RequireScope(Scopes.Read, Scopes.View);
+        app.MapPut("/v1/products/{productId}/prices/{firstDay}", PutPrice)
+            .WithName(nameof(PutPrice))
+            .WithSummary("Plans a list price that applies from a given day.")
+            .WithDescription("The request starts a forecast run, after which the forecast, plot and what-if analysis "
+                + "use the price. After that day has passed, the catalogue price applies.")
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
+        app.MapDelete("/v1/products/{productId}/prices/{firstDay}", DeletePrice)
+            .WithName(nameof(DeletePrice))
+            .WithSummary("Deletes a planned price, or a past price from a sheet.")
+            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
+        app.MapPost("/v1/products/{productId}/what-if", PostWhatIf)
+            .WithName(nameof(PostWhatIf))
+            .ProducesErrors(404, 422)
+            .WithSummary("Simulates a different price, promotion, stock level or lead time.")
+            .WithDescription("The result is compared with the current plan, and nothing is changed. `units` is the "
+                + "demand. `unitsLost` is the demand during the lead time that stock and open orders do not cover; it "
+                + "is excluded from revenue and margin. The result covers the next 28 days, or the days of a later "
+                + "promotion. The cost comes from the catalogue or, if it is missing there, from `unitCost` in the "
+                + "supply terms.")
+            .RequireScope(Scopes.Read, Scopes.View);
+        app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
+            .WithName(nameof(GetBestPrice))
+            .WithParameter("step", "The distance between the prices that are tried, in minor units.")
+            .ProducesErrors(422)
+            .WithSummary("Finds the list price with the highest expected margin.")
+            .WithDescription("Without parameters, this is the advised price under the price rules. `maxChange`, a "
+                + "fraction of today's price, replaces the rules' maximum change and their limit on untried prices. "
+                + "The price leaves a margin of at least the fraction `minMargin`, and sells at most `maxUnits` "
+                + "units. If no change is likely to pay, the allowed price closest to today's is returned.")
+            .RequireScope(Scopes.Read, Scopes.View);
+    }
+
+    private static async Task<Results<Ok<PricesResponse>, ValidationProblem, ProblemHttpResult>> GetPrices(
+        string productId,
+        PriceStore prices,
+        ForecastStore forecasts,
+        Shop shop,
+        TimeProvider clock,
+        CancellationToken cancellation,
+        int days = 365)
+    {
+        if (days is < 1 or > MaxDays)
+        {
+            return Invalid.Field("days", $"1 to {MaxDays}.");
+        }
+
+        if ((await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId) is not { } known)
+        {
+            return NotFoundProblem("No such product", "Send it to ingestion first (PUT /v1/products).");
+        }
+
+        var paid = await prices.ReadPaidAsync(
+            productId, shop.GetDay(clock.GetUtcNow()).AddDays(-days), cancellation);
+        var forecast = await forecasts.FindAsync(productId, cancellation);
+        return TypedResults.Ok(new PricesResponse(
+            productId,
+            known.Name,
+            known.Price,
+            known.Cost,
+            forecast?.ExpectedPrice,
+            ElasticityEstimate.From(forecast),
+            [.. ListPriceDay.List(known, paid.Count > 0 ? paid[0].Day : null)],
+            known.Planned,
+            [.. paid.Select(day => new PaidDay(day.Day, day.Units, day.Price))],
+            known.Price is { } price ? (long)Math.Round(price / known.TaxFactor) : null));
+    }
+
+    private static async Task<Results<Ok<PlannedPrice>, ValidationProblem>> PutPrice(
+        string productId,
+        DateOnly firstDay,
+        PriceRequest sent,
+        PriceStore prices,
+        RunQueue runs,
+        Shop shop,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var (known, now) = (await prices.ReadAsync([productId], cancellation), clock.GetUtcNow());
+        if (sent.Validate(known.GetValueOrDefault(productId), firstDay, shop.GetDay(now)) is var (field, problem))
+        {
+            return Invalid.Field(field, problem);
+        }
+
+        var planned = sent.ToPlannedPrice(productId, firstDay, user.Identity?.Name ?? "unknown", now);
+        await prices.PlanAsync([planned], cancellation);
+        await runs.RequestFreshRunAsync(cancellation);
+        return TypedResults.Ok(planned);
+    }
+
+    private static async Task<Results<NoContent, NotFound>> DeletePrice(
+        string productId,
+        DateOnly firstDay,
+        PriceStore prices,
+        RunQueue runs,
+        CancellationToken cancellation)
+    {
+        if (!await prices.DeletePastAsync(productId, firstDay, cancellation)
+            && !await prices.DeletePlannedAsync(productId, firstDay, cancellation))
+        {
+            return TypedResults.NotFound();
+        }
+
+        await runs.RequestFreshRunAsync(cancellation);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<Results<Ok<WhatIfResponse>, ValidationProblem, ProblemHttpResult>> PostWhatIf(
+        string productId,
+        PriceChangeRequest change,
+        PriceStore prices,
+        ForecastStore forecasts,
+        StockStore stock,
+        SupplyStore supplies,
+        ProductStockReader products,
+        IOptions<ForecastingOptions> options,
+        CancellationToken cancellation)
+    {
+        if (await forecasts.FindAsync(productId, cancellation) is not { } forecast)
+        {
+            return NotFoundProblem(
+                "No forecast", "Unknown, not sold recently or not forecast yet: see GET /v1/forecast-runs.");
+        }
+
+        var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId)
+            ?? new ProductPrices { ProductId = productId };
+        if (change.Validate(forecast, known.Price) is var (field, problem))
+        {
+            return Invalid.Field(field, problem);
+        }
+
+        var movesPrice = change.Price is not null || change.Discount is not null;
+        if (movesPrice && forecast.Elasticity is null)
+        {
+            return TypedResults.Problem(
+                title: "Not known",
+                detail: "Prices of this product, and of similar ones, changed too rarely to say what another price "
+                    + "would do.",
+                statusCode: StatusCodes.Status422UnprocessableEntity);
+        }
+
+        var (first, last) = change.GetPeriod(forecast);
+        var terms = await ReadTermsAsync(productId, supplies, stock, options.Value, cancellation);
+        var whatIf = new WhatIf(forecast, known, terms)
+        {
+            FirstDay = first.DayNumber - forecast.Origin.DayNumber - 1,
+            Days = last.DayNumber - first.DayNumber + 1,
+        };
+        var product = await products.FindAsync(productId, cancellation);
+        var changed = whatIf.With(
+            change.GetRatios(forecast, known.Price),
+            change.LeadTimeDays ?? forecast.LeadTimeDays,
+            [.. change.GetDiscounts(forecast).Select(share => share > 0)]);
+        return TypedResults.Ok(new WhatIfResponse(
+            productId,
+            first,
+            last,
+            GetOutcome(whatIf.Today, product),
+            GetOutcome(changed, product is null ? null : product with { Stock = change.Stock ?? product.Stock }),
+            ElasticityEstimate.From(forecast)));
+
+        PlanOutcome GetOutcome(ProductForecast plan, ProductStock? held) => whatIf.GetOutcome(
+            plan,
+            held is { Stock: not null, Outlook: { } outlook }
+                ? (held with { Outlook = outlook with { Demand = plan.Outlook! } })
+                    .WithProjection(options.Value, plan.LeadTimeDays)
+                : null);
+    }
+
+    private static async Task<Results<Ok<BestPriceResponse>, ValidationProblem, ProblemHttpResult>> GetBestPrice(
+        string productId,
+        OfferReader offers,
+        PriceStore prices,
+        ForecastStore forecasts,
+        StockStore stock,
+        SupplyStore supplies,
+        IOptions<ForecastingOptions> options,
+        CancellationToken cancellation,
+        double? maxChange = null,
+        double? minMargin = null,
+        int? maxUnits = null,
+        long step = 1,
+        [Description("Deprecated. Use maxChange.")] double? mostChange = null,
+        [Description("Deprecated. Use minMargin.")] double leastMargin = 0,
+        [Description("Deprecated. Use maxUnits.")] int? mostUnits = null)
+    {
+        var limits = new PriceLimits(maxChange ?? mostChange, minMargin ?? leastMargin, maxUnits ?? mostUnits, step);
+        if (!limits.IsValid)
+        {
+            return Invalid.Field(
+                "query", "maxChange over 0 to 0.5, minMargin 0 to below 1, maxUnits and step at least 1.");
+        }
+
+        var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
+        var forecast = await forecasts.FindAsync(productId, cancellation);
+        var terms = await ReadTermsAsync(productId, supplies, stock, options.Value, cancellation);
+        var offer = await offers.FindAsync(productId, cancellation);
+        var problem = forecast is null ? "There is no forecast of it."
+            : known is null || offer is null ? "Its list price is unknown: add it to the catalogue."
+            : (known.Cost ?? terms.Supply?.UnitCost) is null
+                ? "Its cost is unknown: add it to the catalogue or to the supply terms."
+            : forecast.Elasticity is null ? new PriceAdvisor(offer).Advise().Reason
+            : null;
+        if (problem is not null)
+        {
+            return TypedResults.Problem(
+                title: "Not known", detail: problem, statusCode: StatusCodes.Status422UnprocessableEntity);
+        }
+
+        var best = BestPrice.Find(new WhatIf(forecast!, known!, terms), forecast!, offer!, limits);
+        return best is null
+            ? TypedResults.Problem(
+                title: "No such price",
+                detail: "No price within these limits has that margin and sells so few units.",
+                statusCode: StatusCodes.Status422UnprocessableEntity)
+            : TypedResults.Ok(best);
+    }
+
+    private static async Task<OrderTerms> ReadTermsAsync(
+        string productId,
+        SupplyStore supplies,
+        StockStore stock,
+        ForecastingOptions options,
+        CancellationToken cancellation) => new(
+        options,
+        await supplies.FindAsync(productId, cancellation),
+        await stock.FindLastDayAsync(productId, cancellation));
+
+    private static ProblemHttpResult NotFoundProblem(string title, string detail) =>
+        TypedResults.Problem(title: title, detail: detail, statusCode: StatusCodes.Status404NotFound);
+}
+
+/// <summary>A request to plan a list price.</summary>
+/// <example>{"price": 1399}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record PriceRequest
+{
+    /// <summary>The list price, in minor units of the base currency.</summary>
+    public required long Price { get; init; }
+
+    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
+    public (string Field, string Problem)? Validate(ProductPrices? known, DateOnly firstDay, DateOnly today) =>
+        ValidatePrice(known, 2, "At most twice and at least half of today's.")
+        ?? (firstDay < today ? ("firstDay", "This day is over. Send past prices in a sheet, to /v1/prices.") : null);
+
+    /// <returns>The invalid field and the reason, or null if this can be the price of a past day.</returns>
+    public (string Field, string Problem)? ValidatePast(ProductPrices? known, DateOnly firstDay, DateOnly today) =>
+        ValidatePrice(known, 10, "At most ten times and at least a tenth of today's.")
+        ?? (firstDay < today.AddYears(-10) ? ("firstDay", "At most ten years ago.") : null);
+
+    public PlannedPrice ToPlannedPrice(string productId, DateOnly firstDay, string by, DateTimeOffset at) => new()
+    {
+        ProductId = productId,
+        FirstDay = firstDay,
+        Price = Price,
+        UpdatedAt = at,
+        UpdatedBy = by,
+    };
+
+    private (string Field, string Problem)? ValidatePrice(ProductPrices? known, double maxFactor, string range) =>
+        known is null ? ("productId", "No such product is in the catalogue.")
+        : known.Price is not > 0 ? ("price", "Today's list price is unknown: send it to ingestion first.")
+        : Price < 1 ? ("price", "Must be above 0.")
+        : Price > known.Price * maxFactor || Price < known.Price / maxFactor ? ("price", range)
+        : null;
+}

@@ -1,0 +1,72 @@
+using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Bundles;
+using Ecom.Forecasting.Sales;
+using Ecom.Forecasting.Variants;
+using Ecom.Hosting.Keys;
+using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Ecom.Forecasting.Reorders;
+
+/// <summary>Endpoints for daily stock levels.</summary>
+internal static class StockEndpoints
+{
+    private const int MaxDays = 400;
+
+    public static void MapStock(this IEndpointRouteBuilder app) =>
+        app.MapGet("/v1/products/{productId}/stock", GetStock)
+            .WithName(nameof(GetStock))
+            .WithParameter("days", "The number of days to return, from 1 to 400.")
+            .ProducesErrors(404)
+            .WithSummary("Returns a product's current stock and its recent stock history.")
+            .WithDescription("The history contains the closing stock and the units sold for each day, including "
+                + "today.")
+            .RequireScope(Scopes.Read, Scopes.View);
+
+    private static async Task<Results<Ok<StockResponse>, ValidationProblem, ProblemHttpResult>> GetStock(
+        string productId,
+        StockStore stock,
+        GroupReader groups,
+        BundleStore bundles,
+        Shop shop,
+        TimeProvider clock,
+        CancellationToken cancellation,
+        int days = 28)
+    {
+        if (days is < 1 or > MaxDays)
+        {
+            return Invalid.Field("days", $"1 to {MaxDays}.");
+        }
+
+        if (await stock.FindNameAsync(productId, cancellation) is not { } name)
+        {
+            return TypedResults.Problem(
+                title: "No such product",
+                detail: "Send it to ingestion first (PUT /v1/products).",
+                statusCode: StatusCodes.Status404NotFound);
+        }
+
+        var today = shop.GetDay(clock.GetUtcNow());
+        var history = await stock.ReadDaysAsync(productId, today.AddDays(1 - days), today, cancellation);
+        return TypedResults.Ok(new StockResponse(productId, name, history[^1].Stock, history)
+        {
+            StockByLocation = await groups.ReadLocationsAsync(productId, cancellation),
+            Bundles = await bundles.ReadAsync(productId, cancellation),
+        });
+    }
+}
+
+/// <summary>The stock of one product.</summary>
+/// <param name="ProductId">The product.</param>
+/// <param name="Name">The product name.</param>
+/// <param name="Stock">Units on hand; null if the shop never reported it.</param>
+/// <param name="Days">The stock on recent days, oldest first.</param>
+internal sealed record StockResponse(string ProductId, string Name, int? Stock, IReadOnlyList<StockDay> Days)
+{
+    /// <summary>The units that each location last reported. Later sales reduce only the total.</summary>
+    public required IReadOnlyDictionary<string, int> StockByLocation { get; init; }
+
+    /// <summary>The bundles that take its stock, or its parts if it is a bundle.</summary>
+    public required IReadOnlyList<BundlePart> Bundles { get; init; }
+}
