@@ -2,9 +2,8 @@ namespace Ecom.Algorithms.Pricing;
 
 /// <summary>The quasi-likelihood of a price elasticity, given one product's sales.</summary>
 /// <remarks>
-/// Within each eight-week block, daily sales are modelled as Poisson, depending on the product's level, shop traffic,
-/// price and promotion. Conditioning on the block's total removes the level, so a trend cannot be mistaken for a price
-/// effect. The likelihood is divided by the overdispersion.
+/// Within each block, daily sales are modelled as Poisson, depending on the product's level, shop traffic, price and
+/// promotion. Conditioning on the block's total removes the level. The likelihood is divided by the overdispersion.
 /// </remarks>
 internal sealed class PriceEvidence(string offer, string? category, PriceBlock[] blocks)
 {
@@ -46,29 +45,7 @@ internal sealed class PriceEvidence(string offer, string? category, PriceBlock[]
         var sum = default(Likelihood);
         foreach (var block in blocks)
         {
-            var (all, price, promoted, prices, both, sold) = (0.0, 0.0, 0.0, 0.0, 0.0, 0.0);
-            foreach (var step in block.Steps)
-            {
-                var effect = (elasticity * step.Price) + (advertising * step.Promoted);
-                var expected = step.Traffic * Math.Exp(effect);
-                all += expected;
-                price += expected * step.Price;
-                promoted += expected * step.Promoted;
-                prices += expected * step.Price * step.Price;
-                both += expected * step.Price * step.Promoted;
-                sold += step.Units;
-                sum.Value += step.Units * effect;
-                sum.Slope += step.Units * step.Price;
-                sum.SlopeOfAdvertising += step.Units * step.Promoted;
-            }
-
-            (price, promoted) = (price / all, promoted / all);
-            sum.Value -= sold * Math.Log(all);
-            sum.Slope -= sold * price;
-            sum.SlopeOfAdvertising -= sold * promoted;
-            sum.Information += sold * ((prices / all) - (price * price));
-            sum.InformationOfBoth += sold * ((both / all) - (price * promoted));
-            sum.InformationOfAdvertising += sold * (promoted - (promoted * promoted));
+            sum = sum.Add(block.At(elasticity, advertising));
         }
 
         return sum.Over(_dispersion);
@@ -84,6 +61,14 @@ internal record struct Likelihood(
     double InformationOfBoth,
     double InformationOfAdvertising)
 {
+    public readonly Likelihood Add(Likelihood other) => new(
+        Value + other.Value,
+        Slope + other.Slope,
+        SlopeOfAdvertising + other.SlopeOfAdvertising,
+        Information + other.Information,
+        InformationOfBoth + other.InformationOfBoth,
+        InformationOfAdvertising + other.InformationOfAdvertising);
+
     public readonly Likelihood Over(double dispersion) => new(
         Value / dispersion,
         Slope / dispersion,

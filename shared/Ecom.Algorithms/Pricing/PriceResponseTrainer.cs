@@ -64,25 +64,24 @@ public sealed class PriceResponseTrainer
 
         var days = (First: _all.Min(one => one.FirstDay), Last: _all.Max(one => one.LastDay));
         var unsteady = UnsteadyDemand.Find(_all, days.First, days.Last);
-        for (var round = 0; round < Rounds && Collect(known, days, unsteady) is { Count: > 0 } evidence; round++)
+        var cuts = new LastingCuts(_all);
+        for (var round = 0; round < Rounds; round++)
         {
+            var evidence = Collect(GetSteadyBlocks(known, days, cuts, unsteady).Concat(GetMarkdowns(known, cuts)));
+            if (evidence.Count == 0)
+            {
+                break;
+            }
+
             known = new ElasticityEstimator(evidence).Fit(_offers, TrustsFewOccasions);
         }
 
         return known;
     }
 
-    private List<PriceEvidence> Collect(
-        PriceResponses known, (int First, int Last) days, HashSet<(string, int)> unsteady)
+    private static List<PriceEvidence> Collect(IEnumerable<ProductBlock> all)
     {
-        var blocks = new List<(PricedSales Product, bool IsMeasured, PriceBlock Block)>();
-        for (var block = 0; block * ShopTraffic.Days <= days.Last - days.First; block++)
-        {
-            var first = days.Last + 1 - ((block + 1) * ShopTraffic.Days);
-            var traffic = new ShopTraffic(_all, first, known);
-            blocks.AddRange(traffic.Repriced.Where(one => !unsteady.Contains((one.Offer, block))).Select(
-                one => (one, traffic.IsMeasured, new PriceBlock(one, first, traffic.GetTraffic(one)))));
-        }
+        var blocks = all.Where(one => one.Block.IsEvidence).ToList();
 
         // Nothing measures the traffic during a sale of the whole shop, so it counts only if there is little else.
         var usesAll = blocks.Count(one => one.IsMeasured) < blocks.Count / 3.0;
@@ -92,4 +91,33 @@ public sealed class PriceResponseTrainer
                 new PriceEvidence(offer.Key, offer.First().Product.Category, [.. offer.Select(one => one.Block)])),
         ];
     }
+
+    private IEnumerable<ProductBlock> GetSteadyBlocks(
+        PriceResponses known, (int First, int Last) days, LastingCuts cuts, HashSet<(string, int)> unsteady) =>
+        from block in Enumerable.Range(0, ((days.Last - days.First) / ShopTraffic.Days) + 1)
+        let first = days.Last + 1 - ((block + 1) * ShopTraffic.Days)
+        let traffic = new ShopTraffic(_all, first, known)
+        from product in traffic.Repriced
+        where !unsteady.Contains((product.Offer, block))
+        from part in cuts.GetBlocksBetween(product, first, traffic.GetTraffic(product))
+        select new ProductBlock(product, traffic.IsMeasured, part);
+
+    // The periods of the traffic overlap, so that the days around each cut lie within one of them.
+    private IEnumerable<ProductBlock> GetMarkdowns(PriceResponses known, LastingCuts cuts)
+    {
+        const int Stride = ShopTraffic.Days - (2 * LastingCuts.DaysAround);
+
+        return
+            from product in _all
+            from day in cuts.Find(product, product.FirstDay, product.Days.Length)
+            group (Product: product, Day: day) by day / Stride into period
+            let first = (period.Key * Stride) - LastingCuts.DaysAround
+            let traffic = new ShopTraffic(_all, first, known)
+            from cut in period
+            let block = LastingCuts.GetBlockAround(cut.Product, cut.Day, first, traffic.GetTraffic(cut.Product))
+            where block.Units >= LastingCuts.MinUnits
+            select new ProductBlock(cut.Product, traffic.IsMeasured, block);
+    }
+
+    private sealed record ProductBlock(PricedSales Product, bool IsMeasured, PriceBlock Block);
 }
