@@ -1,5 +1,3 @@
-using Ecom.Algorithms.Pricing;
-
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Ecom.Algorithms.Inventory;
-
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>

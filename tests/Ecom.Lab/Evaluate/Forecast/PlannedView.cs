@@ -1,6 +1,3 @@
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Pricing;
-
 namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>

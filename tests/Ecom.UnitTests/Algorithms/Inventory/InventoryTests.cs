@@ -1,6 +1,7 @@
 using CsCheck;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Inventory;
+using Ecom.Lab.Evaluate.Forecast;
 using Ecom.Lab.Evaluate.Replay;
 using MathNet.Numerics.Distributions;
 

@@ -1,6 +1,6 @@
 using System.Numerics.Tensors;
 
-namespace Ecom.Algorithms.Forecasting;
+namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>
 /// Forecasts a series from planned regressors, such as prices, around a drifting level. It starts from effects shared
@@ -11,7 +11,7 @@ namespace Ecom.Algorithms.Forecasting;
 /// Kalman filter; outliers are cut. Variances are in units of the series' own noise. Cost per period: the square of the
 /// number of columns. Not thread-safe.
 /// </remarks>
-public sealed class PlannedRegression
+internal sealed class PlannedRegression
 {
     private const double LevelDrift = 0.01;
     private const double EffectDrift = 0.002;

@@ -1,6 +1,6 @@
-using Ecom.Algorithms.Forecasting;
+using Ecom.Lab.Evaluate.Forecast;
 
-namespace Ecom.UnitTests.Algorithms.Forecasting;
+namespace Ecom.UnitTests.Lab.Evaluate;
 
 /// <summary>Uses a series that responds to a promotion three times as strongly as others.</summary>
 public sealed class PlannedRegressionTests

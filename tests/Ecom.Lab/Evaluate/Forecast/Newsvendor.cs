@@ -1,21 +1,19 @@
 using Ecom.Algorithms.Numerics;
 
-namespace Ecom.Algorithms.Inventory;
+namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>The best single order before an uncertain season.</summary>
 /// <param name="Quantity">Units to have at the start, S.</param>
 /// <param name="CriticalRatio">shortage / (shortage + holding): the probability to meet all demand.</param>
 /// <param name="ExpectedCost">Expected holding and shortage cost at that quantity.</param>
-public sealed record NewsvendorResult(double Quantity, double CriticalRatio, double ExpectedCost);
+internal sealed record NewsvendorResult(double Quantity, double CriticalRatio, double ExpectedCost);
 
 /// <summary>The newsvendor problem with normal demand.</summary>
 /// <remarks>
 /// Source: Arrow, Harris and Marschak, "Optimal inventory policy", Econometrica 1951; worked example of Snyder and
-/// Shen,
-/// "Fundamentals of supply chain theory", 4.3: holding 2, shortage 18, demand N(120, 10) gives 132.8155 at cost
-/// 35.0997.
+/// Shen, "Fundamentals of supply chain theory", 4.3.
 /// </remarks>
-public static class Newsvendor
+internal static class Newsvendor
 {
     /// <summary>The quantity of least expected cost.</summary>
     /// <param name="holding">Cost of a unit left over, greater than 0.</param>

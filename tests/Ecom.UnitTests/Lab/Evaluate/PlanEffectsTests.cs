@@ -1,6 +1,6 @@
-using Ecom.Algorithms.Pricing;
+using Ecom.Lab.Evaluate.Forecast;
 
-namespace Ecom.UnitTests.Algorithms.Pricing;
+namespace Ecom.UnitTests.Lab.Evaluate;
 
 public sealed class PlanEffectsTests
 {

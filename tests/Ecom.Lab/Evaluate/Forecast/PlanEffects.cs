@@ -1,6 +1,6 @@
-using Ecom.Algorithms.Numerics;
+using MathNet.Numerics.LinearAlgebra;
 
-namespace Ecom.Algorithms.Pricing;
+namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>Estimates the effect of prices and promotions on sales that many series have in common.</summary>
 /// <remarks>
@@ -8,7 +8,7 @@ namespace Ecom.Algorithms.Pricing;
 /// attributed to a plan (Wooldridge, "Econometric analysis of cross section and panel data", 2010, chapter 10). The
 /// fixed effects are removed by alternating demeaning until convergence; a round costs observations × columns.
 /// </remarks>
-public static class PlanEffects
+internal static class PlanEffects
 {
     private const int MaxRounds = 200;
     private const double Tolerance = 1e-9;
@@ -42,7 +42,7 @@ public static class PlanEffects
             products[column] = rows.Sum(row => row[column] * row[columns]);
         }
 
-        return LinearSystem.Solve(squares, products);
+        return [.. CreateMatrix.DenseOfArray(squares).Solve(CreateVector.Dense(products))];
     }
 
     // Returns the largest mean removed.
@@ -96,4 +96,4 @@ public static class PlanEffects
 /// <param name="Period">Number of the period, at least 0.</param>
 /// <param name="Planned">One value per column.</param>
 /// <param name="Value">For example the logarithm of units sold.</param>
-public readonly record struct PlannedObservation(int Series, int Period, double[] Planned, double Value);
+internal readonly record struct PlannedObservation(int Series, int Period, double[] Planned, double Value);
