@@ -8,6 +8,9 @@ internal static class Links
 {
     public static string Product(string id) => Escape($"/products/{id}");
 
+    /// <summary>Returns the address of all plans of one kind, including past ones.</summary>
+    public static string Calendar(string kind) => Escape($"/stock/calendar?kind={kind}&past=true");
+
     /// <summary>Returns the address of the sales of some days, with filters such as "channel:email".</summary>
     public static string Sales(DateOnly from, DateOnly to, params string[] filters) =>
         Escape($"/sales?from={from}&to={to}") + string.Concat(filters.Select(filter => Escape($"&filter={filter}")));

@@ -46,7 +46,8 @@ internal static class Composition
         builder.Services.AddSingleton<ForecastStore>();
         builder.Services.AddSingleton<RunQueue>();
         builder.Services.AddSingleton<OutlookReader>();
-        builder.Services.AddSingleton<OutlookScopeReader>();
+        builder.Services.AddSingleton<OutlookScopeReader>().AddSingleton<KnownDaysReader>();
+        builder.Services.AddSingleton<ProductSearch>();
         builder.Services.AddSingleton<OutlookReport>();
         builder.Services.AddSingleton<ForecastRecordStore>();
         builder.Services.AddSingleton<ForecastWeekStore>();

@@ -76,7 +76,7 @@ public sealed record BuyingFigures
     /// <summary>Their cost as ordered.</summary>
     public long? LastYearOrderedValue { get; init; }
 
-    /// <summary>The units sold a year earlier, or null before the first sale.</summary>
+    /// <summary>The units sold a year earlier, or null if the history lacks a part of that period.</summary>
     public long? LastYearSoldUnits { get; init; }
 
     /// <summary>What buying those units would cost today, where the cost is known.</summary>

@@ -12,6 +12,11 @@ internal static class AddressExtensions
             ? value
             : null;
 
+    /// <summary>Returns whether the content security policy allows a picture from an address.</summary>
+    public static bool CanShowPicture(this NavigationManager navigation, string? address) =>
+        Uri.TryCreate(address, UriKind.Absolute, out var url)
+        && (url.Scheme == Uri.UriSchemeHttps || new Uri(navigation.BaseUri).IsBaseOf(url));
+
     /// <summary>Sets or removes a filter, and returns all tables to their first page.</summary>
     public static void SetQuery(this NavigationManager navigation, string name, string? value) =>
         navigation.NavigateTo(navigation.GetAddress((name, string.IsNullOrWhiteSpace(value) ? null : value.Trim())));

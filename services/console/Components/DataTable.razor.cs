@@ -78,6 +78,7 @@ public sealed partial class DataTable<T>
     [Parameter]
     public string EmptyTitle { get; set; } = "Nothing to show";
 
+    /// <summary>Says how the list gets its rows. It is not shown when a search finds none.</summary>
     [Parameter]
     public string? EmptyText { get; set; }
 
@@ -96,6 +97,9 @@ public sealed partial class DataTable<T>
     private string Prefix => Name is null ? "" : $"{Name}-";
 
     private string? Sort => Navigation.GetQuery($"{Prefix}sort") ?? DefaultSort;
+
+    private string? Search =>
+        From?.Path.Contains("search=", StringComparison.Ordinal) == true ? Navigation.GetQuery("search") : null;
 
     private int PageNumber =>
         int.TryParse(Navigation.GetQuery($"{Prefix}page"), out var number) ? Math.Clamp(number, 1, 1_000_000) : 1;

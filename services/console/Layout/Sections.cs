@@ -12,6 +12,9 @@ internal sealed record Tab(string Title, string Path, string Access)
 {
     /// <summary>The title in the row of tabs. Pages that share it are views of one tab.</summary>
     public string Group { get; init; } = Title;
+
+    /// <summary>Further paths whose pages belong to it.</summary>
+    public string[] OtherPaths { get; init; } = [];
 }
 
 /// <summary>The console's navigation.</summary>
@@ -42,30 +45,18 @@ internal static class Sections
             new("Results", "/fraud/results", Access.Fraud)),
 
         new(
-            "Stock",
+            "Planning",
             Icons.Material.Outlined.Inventory2,
             new("Reorder", "/stock", Access.View),
-            new("Orders", "/stock/orders", Access.View),
-            new("Buying plan", "/stock/buying-plan", Access.View),
-            new("Stock health", "/stock/health", Access.View),
+            new("Purchase orders", "/stock/orders", Access.View) { Group = "Purchasing" },
+            new("Suppliers", "/stock/suppliers", Access.View) { Group = "Purchasing" },
             new("Products", "/products", Access.View),
-            new("Suppliers", "/stock/suppliers", Access.View)),
-
-        new(
-            "Demand",
-            Icons.Material.Outlined.Timeline,
-            new("Forecast", "/stock/forecast", Access.View),
-            new("Launches", "/stock/launches", Access.View),
-            new("Promotions", "/stock/promotions", Access.View),
-            new("Accuracy", "/stock/accuracy", Access.View)),
-
-        new(
-            "Prices",
-            Icons.Material.Outlined.Sell,
-            new("Advice", "/prices", Access.View),
-            new("Tests", "/prices/tests", Access.View),
-            new("Markdowns", "/prices/markdowns", Access.View),
-            new("Rules", "/prices/rules", Access.View)),
+            new("Demand", "/stock/forecast", Access.View) { Group = "Forecast" },
+            new("Buying plan", "/stock/buying-plan", Access.View) { Group = "Forecast" },
+            new("Accuracy", "/stock/accuracy", Access.View) { Group = "Forecast" },
+            new("Calendar", "/stock/calendar", Access.View) { OtherPaths = ["/prices/tests", "/prices/markdowns"] },
+            new("Advice", "/prices", Access.View) { Group = "Prices" },
+            new("Rules", "/prices/rules", Access.View) { Group = "Prices" }),
 
         new(
             "Customers",
@@ -141,6 +132,7 @@ internal static class Sections
     /// <summary>Returns the tab that a path belongs to, or null.</summary>
     public static Tab? FindTab(PathString path) => All
         .SelectMany(section => section.Tabs)
-        .Where(tab => path.StartsWithSegments(tab.Path))
-        .MaxBy(tab => tab.Path.Length);
+        .SelectMany(tab => tab.OtherPaths.Append(tab.Path), (tab, start) => new { Tab = tab, Start = start })
+        .Where(one => path.StartsWithSegments(one.Start))
+        .MaxBy(one => one.Start.Length)?.Tab;
 }

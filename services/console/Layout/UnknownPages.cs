@@ -11,6 +11,10 @@ internal static class UnknownPages
         ["/fraud/baselines"] = "/fraud/rules",
         ["/recommendations/mailings"] = "/audiences/mailings",
         ["/runs"] = "/models",
+        ["/planning"] = "/stock",
+        ["/stock/health"] = "/products?show=stock",
+        ["/stock/launches"] = Links.Calendar("launch"),
+        ["/stock/promotions"] = "/stock/calendar",
     };
 
     public static void UseNotFoundPage(this WebApplication app) => app.Use(static (context, next) =>
@@ -21,8 +25,13 @@ internal static class UnknownPages
             return next(context);
         }
 
-        context.Response.Redirect(
-            FindNewPath(context.Request.Path) is { } path ? path + context.Request.QueryString : "/not-found");
+        var (path, query) = (FindNewPath(context.Request.Path), context.Request.QueryString);
+        context.Response.Redirect(path?.Split('?') switch
+        {
+            [var page, var view] => page + new QueryString($"?{view}").Add(query),
+            [var page] => page + query,
+            _ => "/not-found",
+        });
         return Task.CompletedTask;
     });
 

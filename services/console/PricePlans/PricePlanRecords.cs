@@ -1,5 +1,3 @@
-using Ecom.Console.Components;
-
 namespace Ecom.Console.PricePlans;
 
 /// <summary>A price test or a markdown. All amounts are in minor units.</summary>
@@ -8,8 +6,6 @@ public sealed record PricePlan<T>(Guid Id, string State, T Plan, string CreatedB
     public bool IsCancelled => State == "cancelled";
 
     public bool IsCurrent => State is "planned" or "running";
-
-    public Tone Tone => IsCurrent ? Tone.Info : Tone.Neutral;
 }
 
 public sealed record PriceStep(DateOnly FirstDay, long Price);

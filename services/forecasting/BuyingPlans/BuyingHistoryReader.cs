@@ -77,13 +77,9 @@ internal sealed class BuyingHistoryReader(NpgsqlDataSource database, Shop shop, 
             Sql, new { from, to, year.Today, byDelivery, late, zone = shop.TimeZone.Id }, cancellation);
     }
 
-    /// <summary>Returns the days of the first sale and the first purchase order.</summary>
-    public async Task<(DateOnly? Sale, DateOnly? Order)> ReadFirstDaysAsync(CancellationToken cancellation) => (
-        await database.QuerySingleAsync<DateOnly?>("select min(day) from order_lines", null, cancellation),
-        await database.QuerySingleAsync<DateOnly?>(
-            "select (min(placed_at) at time zone @Id)::date from purchase_orders",
-            new { shop.TimeZone.Id },
-            cancellation));
+    /// <summary>Returns the day of the first purchase order.</summary>
+    public Task<DateOnly?> FindFirstOrderAsync(CancellationToken cancellation) => database.QuerySingleAsync<DateOnly?>(
+        "select (min(placed_at) at time zone @Id)::date from purchase_orders", new { shop.TimeZone.Id }, cancellation);
 
     /// <summary>Returns all products with a catalogue entry or supply terms.</summary>
     public async Task<Dictionary<string, BoughtProduct>> ReadProductsAsync(CancellationToken cancellation)

@@ -79,16 +79,17 @@ internal sealed record BuyingFigures
     /// <summary>Their cost as ordered.</summary>
     public long? LastYearOrderedValue { get; set; }
 
-    /// <summary>The units sold a year earlier, or null before the first sale.</summary>
+    /// <summary>The units sold a year earlier, or null if the history lacks a part of that period.</summary>
     public long? LastYearSoldUnits { get; set; }
 
     /// <summary>What buying those units would cost today, where the cost is known.</summary>
     public long? LastYearSoldCost { get; set; }
 
-    /// <summary>Adds up figures. Last year's are null only if all are.</summary>
+    /// <summary>Adds up figures. Last year's sales are null if any are, and its purchases if all are.</summary>
     public static BuyingFigures Sum(IEnumerable<BuyingFigures> parts, string? month = null)
     {
         var sum = new BuyingFigures { Month = month };
+        var lacksSales = false;
         foreach (var part in parts)
         {
             sum.PlannedUnits += part.PlannedUnits;
@@ -101,6 +102,12 @@ internal sealed record BuyingFigures
             sum.LastYearOrderedValue = Add(sum.LastYearOrderedValue, part.LastYearOrderedValue);
             sum.LastYearSoldUnits = Add(sum.LastYearSoldUnits, part.LastYearSoldUnits);
             sum.LastYearSoldCost = Add(sum.LastYearSoldCost, part.LastYearSoldCost);
+            lacksSales |= part.LastYearSoldUnits is null;
+        }
+
+        if (lacksSales)
+        {
+            (sum.LastYearSoldUnits, sum.LastYearSoldCost) = (null, null);
         }
 
         sum.ForecastUnits = Math.Round(sum.ForecastUnits, 1);

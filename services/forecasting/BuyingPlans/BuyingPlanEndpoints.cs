@@ -1,9 +1,11 @@
 using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.BuyingPlans;
@@ -37,7 +39,7 @@ internal static class BuyingPlanEndpoints
             .WithParameter("by", By)
             .WithParameter("month", "A month of the plan, such as 2030-03. The default is all twelve.")
             .WithParameter("missing", "Selects the products without a known `cost`, `stock` or `supplier`.")
-            .WithParameter("search", StockFilter.SearchDescription)
+            .WithParameter("search", TextSearch.ProductDescription)
             .WithParameter("sort", _sortFields.Description)
             .WithSummary("Lists the products that the buying plan buys, by default the most urgent first.")
             .RequireScope(Scopes.Read, Scopes.View);
@@ -97,6 +99,7 @@ internal static class BuyingPlanEndpoints
     private static async Task<Results<Ok<IReadOnlyList<ProductBuyingPlan>>, FileContentHttpResult, ValidationProblem>>
         GetBuyingPlanProducts(
         BuyingPlanner planner,
+        ProductSearch products,
         SupplierStore suppliers,
         Shop shop,
         TimeProvider clock,
@@ -121,7 +124,9 @@ internal static class BuyingPlanEndpoints
             return problem;
         }
 
-        var found = (await planner.PlanAsync(year, supplier, by == Delivery, cancellation))
+        var all = await planner.PlanAsync(year, supplier, by == Delivery, cancellation);
+        var matches = await products.FindAsync(search, all.Select(row => row.Product.ProductId), cancellation);
+        var found = all
             .Where(row => missing switch
             {
                 "cost" => row.LacksCost,
@@ -130,8 +135,7 @@ internal static class BuyingPlanEndpoints
                 _ => true,
             })
             .Select(row => row.ToPlan(month))
-            .Where(row => row.Total.Units > 0
-                && $"{row.ProductId} {row.Name}".Contains(search ?? "", StringComparison.OrdinalIgnoreCase))
+            .Where(row => row.Total.Units > 0 && matches.Contains(row.ProductId))
             .OrderBy(row => (row.ProductId, row.Supplier))
             .ToArray();
         var count = ListQuery.MaxRows(format, limit);

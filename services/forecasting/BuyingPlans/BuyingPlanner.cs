@@ -1,9 +1,11 @@
+using Ecom.Forecasting.Outlooks;
 using Ecom.Forecasting.Reorders;
 
 namespace Ecom.Forecasting.BuyingPlans;
 
 /// <summary>Combines future orders, placed orders and last year's figures for each product and supplier.</summary>
-internal sealed class BuyingPlanner(ProductStockReader stock, BuyingHistoryReader history, FutureOrderCache future)
+internal sealed class BuyingPlanner(
+    ProductStockReader stock, BuyingHistoryReader history, KnownDaysReader knownDays, FutureOrderCache future)
 {
     private const int Year = BuyingPlan.MonthCount;
 
@@ -16,7 +18,8 @@ internal sealed class BuyingPlanner(ProductStockReader stock, BuyingHistoryReade
     {
         var sales = history.ReadSalesAsync(year, cancellation);
         var products = await history.ReadProductsAsync(cancellation);
-        var (firstSale, firstOrder) = await history.ReadFirstDaysAsync(cancellation);
+        var known = await knownDays.ReadAsync(year.Today, cancellation);
+        var firstOrder = await history.FindFirstOrderAsync(cancellation);
         var rows = new Dictionary<(string, string?), ProductPurchases>();
         var late = new List<Guid>();
         await foreach (var batch in stock.StreamAsync(supplier, cancellation).Chunk(ProductStockReader.BatchSize))
@@ -48,9 +51,9 @@ internal sealed class BuyingPlanner(ProductStockReader stock, BuyingHistoryReade
                 rows[(id, source)] = row = new(product with { Supplier = source }, year, byDelivery);
                 foreach (var (month, figures) in row.Months.Index())
                 {
-                    var end = year.Start.AddMonths(month - Year + 1);
-                    figures.LastYearSoldUnits = figures.LastYearSoldCost = firstSale < end ? 0 : null;
-                    figures.LastYearOrderedUnits = figures.LastYearOrderedValue = firstOrder < end ? 0 : null;
+                    var days = DayRange.Around(year.Start.AddMonths(month - Year), DayRange.Month);
+                    figures.LastYearSoldUnits = figures.LastYearSoldCost = known.Covers(days) ? 0 : null;
+                    figures.LastYearOrderedUnits = figures.LastYearOrderedValue = firstOrder <= days.Last ? 0 : null;
                 }
             }
 
@@ -106,13 +109,13 @@ internal sealed class ProductPurchases(BoughtProduct product, PlanYear year, boo
     {
         var month = year.GetMonth(sold.Month);
         var figures = Months[(month + Year) % Year];
-        if (month < 0)
-        {
-            (figures.LastYearSoldUnits, figures.LastYearSoldCost) = (sold.Units, Round(sold.Units * product.UnitCost));
-        }
-        else
+        if (month >= 0)
         {
             figures.ForecastUnits += sold.Units;
+        }
+        else if (figures.LastYearSoldUnits is not null)
+        {
+            (figures.LastYearSoldUnits, figures.LastYearSoldCost) = (sold.Units, Round(sold.Units * product.UnitCost));
         }
     }
 

@@ -7,6 +7,7 @@ using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Forecasts;
@@ -44,12 +45,12 @@ internal static class ForecastEndpoints
             .WithName(nameof(GetForecasts))
             .WithSummary("Lists the forecasts of products.")
             .WithParameter("category", "A category path in any letter case. Its subcategories are included.")
-            .WithParameter("search", "A part of a product's ID or name.")
+            .WithParameter("search", TextSearch.ProductDescription)
             .WithParameter("change", "Lists only products whose sales changed recently: `rise`, `fall`, `stopped`, "
                 + "`stock_out`, `closure` or `any`. Their `warning` describes the change.")
             .WithParameter("sort", "One of `units`, `revenue`, `name` and `productId`.")
             .WithParameter("limit", $"The maximum number of forecasts to return, from 1 to {MaxPageSize}.")
-            .WithDescription("Filter by `category`, or use `search` to match part of a product's ID or name. A "
+            .WithDescription("Filter by `category`, or use `search` to find products as in the catalogue. A "
                 + "category that has no products is rejected. `sort` is units (default), revenue, name or productId; "
                 + "numbers are sorted in descending order. `format=csv` returns a CSV file with one line per product "
                 + "and its 28-day total. Without `limit`, a JSON response has 20 forecasts and a file has all of "

@@ -21,8 +21,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
           and (@category::text is null or {StockStore.InCategory})
           and (@change::text is null or @change = any(change_kinds)
                or (@change = '{DemandWarnings.Any}' and change_warning is not null))
-          and (@search::text is null or strpos(lower(product_id), lower(@search)) > 0
-               or strpos(lower(name), lower(@search)) > 0)
+          and {ProductSearch.Matches}
         """;
 
     static ForecastStore()
@@ -146,7 +145,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
 
     /// <summary>Forecasts of products that are on sale.</summary>
     /// <param name="category">The category to filter by, including subcategories, or null for all.</param>
-    /// <param name="search">The text that the product ID or name must contain, ignoring case, or null for all.</param>
+    /// <param name="search">The words to search for, or null for all.</param>
     /// <param name="change">One of <see cref="DemandWarnings.Filters"/>, or null for all.</param>
     /// <param name="sort">One of <see cref="Orders"/>.</param>
     /// <param name="skip">The number of rows to skip.</param>

@@ -26,7 +26,8 @@ internal sealed record ScopeProduct
 }
 
 /// <summary>Reads the products of a scope and their past sales.</summary>
-internal sealed class OutlookScopeReader(NpgsqlDataSource database, Shop shop, TimeProvider clock)
+internal sealed class OutlookScopeReader(
+    NpgsqlDataSource database, KnownDaysReader known, Shop shop, TimeProvider clock)
 {
     private const string Sold = """
         day between @First and @Last and not exists (select from cancelled_orders c where c.order_id = line.order_id)
@@ -77,10 +78,8 @@ internal sealed class OutlookScopeReader(NpgsqlDataSource database, Shop shop, T
 
         var rows = await database.QueryAsync<(DateOnly Day, long Units, long Revenue, long Net)>(
             sql, new { ids, days.First, days.Last }, cancellation);
-        var first = await database.ExecuteScalarAsync<DateOnly?>(
-            "select min(day) from order_lines", null, cancellation);
         return new PastSales(
-            new DayRange(first ?? DateOnly.MaxValue, days.Last),
+            await known.ReadAsync(days.Last, cancellation),
             rows.ToDictionary(row => row.Day, row => (row.Units, row.Revenue, row.Net)));
     }
 

@@ -6,6 +6,7 @@ using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Pricing;
@@ -27,7 +28,7 @@ internal static class AdviceEndpoints
         app.MapGet("/v1/price-advice", ListPriceAdvice)
             .WithName(nameof(ListPriceAdvice))
             .WithParameter("action", "Lists only this advice: raise, lower, keep or test.")
-            .WithParameter("search", "Text that the name or a product id must contain, ignoring case.")
+            .WithParameter("search", TextSearch.ProductDescription)
             .WithParameter("sort", _sortFields.Description)
             .WithSummary("Lists price advice, highest expected gain first.")
             .WithDescription("Variants of a group that share a price are one row. `format=csv` returns a CSV file.")
@@ -52,6 +53,7 @@ internal static class AdviceEndpoints
         ListPriceAdvice(
         OfferReader offers,
         StockStore catalogue,
+        ProductSearch products,
         Shop shop,
         [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
@@ -72,9 +74,10 @@ internal static class AdviceEndpoints
             return problem;
         }
 
-        bool Matches(string? text) => text?.Contains(search ?? "", StringComparison.OrdinalIgnoreCase) == true;
-        var found = (await offers.ReadAsync(category, cancellation))
-            .Where(offer => Matches(offer.Name) || offer.Variants.Any(variant => Matches(variant.ProductId)))
+        var all = await offers.ReadAsync(category, cancellation);
+        var matches = await products.FindAsync(
+            search, all.SelectMany(offer => offer.Variants, (_, variant) => variant.ProductId), cancellation);
+        var found = all.Where(offer => offer.Variants.Any(variant => matches.Contains(variant.ProductId)))
             .Select(offer => new PriceAdvisor(offer).Advise())
             .Where(advice => action is null || advice.Action == action)
             .OrderByDescending(advice => advice.Revenue)

@@ -24,7 +24,7 @@ internal static class PurchaseEndpoints
         app.MapGet(Orders, GetPurchases)
             .WithName(nameof(GetPurchases))
             .WithParameter("open", "Whether to return only orders with units still to come, or only the others.")
-            .WithParameter("search", "A part of the number, or of a product's ID, name or article number.")
+            .WithParameter("search", "Words in the number, in an article number, or that find one of its products.")
             .WithParameter("sort", PurchaseReader.SortFields.Description)
             .WithSummary("Lists the purchase orders with their lines, by default newest first.")
             .WithDescription("`state` is placed, partly_received, received or cancelled. `late=true` returns only "

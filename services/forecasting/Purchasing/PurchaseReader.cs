@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Shops;
@@ -138,9 +139,9 @@ internal sealed class PurchaseReader(
     private static string ToSql(StockFilter filter)
     {
         const string Search = $"""
-            (strpos(lower(number), lower(@Search)) > 0 or header_id in (
+            (search_form(number) {TextSearch.HasAllWords} or header_id in (
                 select header_id {Lines} left join products using (product_id)
-                where strpos(lower(concat_ws(' ', product_id, name, article_number)), lower(@Search)) > 0))
+                where search_form(concat_ws(' ', {ProductSearch.Text}, article_number)) {TextSearch.HasAllWords}))
             """;
 
         string[] conditions =

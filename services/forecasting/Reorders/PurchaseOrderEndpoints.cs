@@ -7,6 +7,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Storage.Audit;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -20,7 +21,7 @@ internal static class PurchaseOrderEndpoints
         app.MapGet("/v1/purchase-orders", GetPurchaseOrders)
             .WithName(nameof(GetPurchaseOrders))
             .WithParameter("open", "Whether to return only orders with units still to come, or only the others.")
-            .WithParameter("search", StockFilter.SearchDescription)
+            .WithParameter("search", TextSearch.ProductDescription)
             .WithParameter("sort", PurchaseOrderStore.SortFields.Description)
             .WithSummary("Lists the lines of all purchase orders, by default newest first.")
             .WithDescription("`state` is placed, partly_received, received or cancelled. `late=true` returns only "

@@ -7,6 +7,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Storage.Audit;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Reorders;
@@ -22,7 +23,7 @@ internal static class ReorderEndpoints
     {
         app.MapGet("/v1/reorder-proposals", GetReorderProposals)
             .WithName(nameof(GetReorderProposals))
-            .WithParameter("search", StockFilter.SearchDescription)
+            .WithParameter("search", TextSearch.ProductDescription)
             .WithParameter("sort", ProposalStore.SortFields.Description)
             .WithSummary("Lists the reorder proposals, by default newest first.")
             .WithDescription("`state` is open, accepted, dismissed or no_longer_due; omit it to list all proposals. "

@@ -6,6 +6,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -39,7 +40,7 @@ internal static class StockHealthEndpoints
     }
 
     private static RouteHandlerBuilder DescribeSelection(this RouteHandlerBuilder route) => route
-        .WithParameter("search", StockFilter.SearchDescription)
+        .WithParameter("search", TextSearch.ProductDescription)
         .WithParameter("abcClass", "The ABC class: A, B or C.")
         .WithParameter("late", "Whether the product has an overdue purchase order.");
 

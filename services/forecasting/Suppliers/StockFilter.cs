@@ -1,15 +1,15 @@
+using Ecom.Forecasting.Sales;
+
 namespace Ecom.Forecasting.Suppliers;
 
 /// <summary>Selects and sorts proposals, purchase orders or stock levels. A null value selects all.</summary>
 internal sealed record StockFilter(
     string? State = null, string? Supplier = null, string? Search = null, string? Sort = null)
 {
-    public const string SearchDescription = "A part of a product's ID or name, in any case.";
-
     /// <summary>The SQL condition for the state, supplier and search text.</summary>
-    public const string Matches = """
+    public const string Matches = $"""
         (@State is null or state = @State) and (@Supplier is null or supplier = @Supplier)
-        and (@Search is null or strpos(lower(concat_ws(' ', product_id, name)), lower(@Search)) > 0)
+        and {ProductSearch.Matches}
         """;
 
     /// <summary>The category of a stock level, including its subcategories.</summary>

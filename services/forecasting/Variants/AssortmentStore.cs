@@ -44,10 +44,10 @@ internal sealed class AssortmentStore(NpgsqlDataSource database, Shop shop, Time
             with saved as (
                 update products
                 set group_id = @Group, group_name = @GroupName, options = @Options::jsonb,
-                    stock_by_location = @Locations::jsonb
+                    stock_by_location = @Locations::jsonb, keywords = @Keywords
                 where product_id = @ProductId and version = @Version
-                  and (group_id, group_name, options, stock_by_location)
-                      is distinct from (@Group, @GroupName, @Options::jsonb, @Locations::jsonb)
+                  and (group_id, group_name, options, stock_by_location, keywords)
+                      is distinct from (@Group, @GroupName, @Options::jsonb, @Locations::jsonb, @Keywords)
             )
             select case when (group_id, options) is distinct from (@Group, @Options::jsonb)
                         then array_remove(array[product_id, group_id, @Group], null) end, is_bundle
@@ -62,6 +62,7 @@ internal sealed class AssortmentStore(NpgsqlDataSource database, Shop shop, Time
                 product.Version,
                 product.Group,
                 product.GroupName,
+                Keywords = ProductSearch.GetKeywords(product),
                 Options = product.Options is { } options ? JsonSerializer.Serialize(options) : null,
                 Locations = product.StockByLocation is { } stock ? JsonSerializer.Serialize(stock) : null,
             },

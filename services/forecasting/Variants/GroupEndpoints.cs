@@ -2,6 +2,7 @@ using Ecom.Forecasting.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Variants;
@@ -15,7 +16,7 @@ internal static class GroupEndpoints
     {
         app.MapGet("/v1/groups", GetGroups)
             .WithName(nameof(GetGroups))
-            .WithParameter("search", "The text that the group's id or name must contain, ignoring case.")
+            .WithParameter("search", TextSearch.ProductDescription)
             .WithSummary("Lists the groups of variants with their demand and stock, best sellers first.")
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/groups/{group}", GetGroup)

@@ -14,7 +14,7 @@ internal sealed class GroupReader(NpgsqlDataSource database, TimeProvider clock)
         from products left join forecasts using (product_id)
         where group_id is not null and not is_bundle and {StockStore.OnSale}
         group by group_id
-        having @search::text is null or strpos(lower(concat(group_id, ' ', max(group_name))), lower(@search)) > 0
+        having bool_or({ProductSearch.Matches})
         """;
 
     /// <summary>Returns a page of groups, those with the most demand first.</summary>

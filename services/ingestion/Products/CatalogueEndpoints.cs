@@ -2,6 +2,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops.Cleaning;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
@@ -16,10 +17,7 @@ internal static class CatalogueEndpoints
     {
         app.MapGet("/v1/products", ListProducts).WithName(nameof(ListProducts))
             .RequireScope(Scopes.View, Scopes.Read, Scopes.Ops)
-            .WithParameter(
-                "search",
-                "Words that must all occur, in any case, in the id, names, brand, categories, group, options or "
-                + "attribute values.")
+            .WithParameter("search", TextSearch.ProductDescription)
             .WithParameter("group", "Returns only the variants of this parent.")
             .WithParameter("category", "Returns only the products in this category or below it.")
             .WithParameter("id", "Returns only the products with these ids. Repeat the parameter for each id.")

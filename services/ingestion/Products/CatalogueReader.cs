@@ -13,12 +13,12 @@ internal sealed class CatalogueReader(NpgsqlDataSource database)
     public static readonly SortFields<string> SortFields = new(
         ("name", "lower(name)"), ("category", "category"), ("price", "price_minor"), ("stock", "stock"));
 
-    private const string HasWords = """
-        (product_id = @Search or concat_ws(' ', product_id, name, brand, category, group_id, group_name,
+    private const string HasWords = $"""
+        (product_id = @Search or search_form(concat_ws(' ', product_id, name, brand, category, group_id, group_name,
                 array_to_string(other_categories, ' '), array_to_string(aliases, ' '),
                 jsonb_path_query_array(names, '$.*'),
-                jsonb_path_query_array(options, '$.*'), jsonb_path_query_array(attributes, '$.*'))
-            ilike all(@patterns))
+                jsonb_path_query_array(options, '$.*'), jsonb_path_query_array(attributes, '$.*')))
+            {TextSearch.HasAllWords})
         """;
 
     private const string InCategory = """
@@ -46,18 +46,15 @@ internal sealed class CatalogueReader(NpgsqlDataSource database)
     public async Task<(IReadOnlyList<CatalogueEntry> Products, long Total)> ListAsync(
         CatalogueFilter filter, string sort, int offset, int limit, CancellationToken cancellation)
     {
-        var patterns = filter.Search.Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(word => $"%{string.Concat(word.Select(c => c is '%' or '_' or '\\' ? $"\\{c}" : $"{c}"))}%")
-            .ToArray();
         var matching = $"""
             from products
             where {(filter.Ids.Length > 0 ? "product_id = any(@Ids)" : "true")}
               and {(filter.Group is not null ? "group_id = @Group" : "true")}
               and {(filter.Category is not null ? InCategory : "true")}
-              and {(patterns.Length > 0 ? HasWords : "true")}
+              and {(filter.Search.Length > 0 ? HasWords : "true")}
             """;
         var order = $"order by product_id = @Search desc, {SortFields.ToSql(sort)}, product_id";
-        var arguments = new { filter.Search, filter.Ids, filter.Group, filter.Category, patterns, offset, limit };
+        var arguments = new { filter.Search, filter.Ids, filter.Group, filter.Category, offset, limit };
         var rows = await database.QueryAsync<(string, DateTime?, DateTime?)>(
             $"{ProductRow.Select} from (select * {matching} {order} offset @offset limit @limit) p {order}",
             arguments,

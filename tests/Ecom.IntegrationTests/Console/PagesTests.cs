@@ -18,7 +18,7 @@ public sealed class PagesTests(ConsoleFixture console) : IClassFixture<ConsoleFi
     [InlineData("/")]
     [InlineData("/account")]
     [InlineData("/traces")]
-    [InlineData("/planning")]
+    [InlineData("/stock")]
     [InlineData("/planning/tea")]
     [InlineData("/customers")]
     [InlineData("/customers/ann")]

@@ -140,6 +140,13 @@ public sealed class ConsoleTab : IAsyncDisposable
         await matches.ClickAsync();
     }
 
+    public async Task OpenProductTabAsync(string name)
+    {
+        var link = Link(name, Page.Locator("nav[aria-label=Product]"));
+        await link.ClickAsync();
+        await Expect(link).ToHaveAttributeAsync("aria-current", "page");
+    }
+
     /// <summary>Submits the open dialog and waits until it closes.</summary>
     public async Task SubmitAsync()
     {
@@ -241,8 +248,9 @@ public sealed class ConsoleTab : IAsyncDisposable
 
     private void OnRequest(object? sender, IRequest request)
     {
-        // The preview shows pictures from the catalogue's addresses, which this browser cannot resolve.
-        if (request.ResourceType == "image" && new Uri(Page.Url).AbsolutePath == "/recommendations")
+        // These pages show pictures from the catalogue's addresses, which this browser cannot resolve.
+        if (request.ResourceType == "image"
+            && new Uri(Page.Url).Segments is [_, "recommendations"] or [_, "products/", _])
         {
             _pictures.Enqueue(request.Url);
         }

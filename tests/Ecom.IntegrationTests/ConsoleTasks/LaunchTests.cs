@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-/// <summary>The launches page.</summary>
+/// <summary>Launches in the calendar.</summary>
 [Collection(nameof(DemoShop)), Lane(Lane.Planning)]
 public sealed class LaunchTests(DemoShop shop)
 {

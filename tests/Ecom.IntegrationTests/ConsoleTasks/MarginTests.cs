@@ -29,7 +29,12 @@ public sealed class MarginTests(DemoShop shop)
         await tab.SeeAsync("£100.00", tab.Card("Ledger"));
 
         await tab.GoToAsync($"/products/{id}");
+        await Expect(tab.Figure("Net sales")).ToContainTextAsync("£500.00");
+        await Expect(tab.Figure("Margin")).ToContainTextAsync("£200.00");
+        await tab.SeeAsync("40% in the last 28 days");
+        await tab.OpenProductTabAsync("Price");
         await tab.SeeAsync("40% margin, cost £60.00");
+        await tab.OpenProductTabAsync("Forecast");
         await tab.FillAsync("Lead time", "3", tab.Card("What if"));
         await tab.Button("Compare", tab.Card("What if")).ClickAsync();
         Assert.Equal(0.4, await ReadAsync("Margin") / await ReadAsync("Revenue without tax"), 0.001);

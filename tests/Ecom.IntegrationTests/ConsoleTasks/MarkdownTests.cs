@@ -34,6 +34,7 @@ public sealed class MarkdownTests(DemoShop shop)
         await tab.SubmitAsync();
 
         await tab.GoToAsync($"/prices/tests?product={id}");
+        await tab.CheckLayoutAsync("price-tests");
         await tab.Button("Start anyway").ClickAsync();
         await tab.Button("Cancel test").ClickAsync();
         await tab.SubmitAsync();
@@ -44,5 +45,12 @@ public sealed class MarkdownTests(DemoShop shop)
         await tab.Button("Apply markdown").ClickAsync();
         await tab.SubmitAsync();
         Assert.Contains(",20.99,", await tab.DownloadAsync(tab.Button("Download prices")), StringComparison.Ordinal);
+
+        await Assertions.Expect(tab.Link("Calendar")).ToHaveAttributeAsync("aria-current", "page");
+        await tab.Link("Calendar").ClickAsync();
+        await tab.SeeAsync("30 units to sell", tab.Card("Plans"));
+        await Assertions.Expect(tab.Row("Cancelled")).ToHaveCountAsync(0);
+        await tab.GoToAsync("/stock/calendar?kind=test&past=true");
+        await tab.SeeAsync("Cancelled", tab.Row("Sledge"));
     }
 }

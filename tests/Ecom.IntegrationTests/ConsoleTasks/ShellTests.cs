@@ -11,12 +11,12 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 public sealed class ShellTests(DemoShop shop)
 {
     [Theory]
-    [InlineData(Roles.Viewer, "/today", "Stock Demand Prices Customers Recommendations Models")]
-    [InlineData(Roles.Fraud, "/fraud", "Fraud Stock Demand Prices Customers Recommendations Models Settings")]
-    [InlineData(Roles.Ops, "/system", "Stock Demand Prices Customers Recommendations Models Data System Settings")]
-    [InlineData(Roles.Marketer, "/customer-reports", "Stock Demand Prices Customers Recommendations Models Data")]
+    [InlineData(Roles.Viewer, "/today", "Planning Customers Recommendations Models")]
+    [InlineData(Roles.Fraud, "/fraud", "Fraud Planning Customers Recommendations Models Settings")]
+    [InlineData(Roles.Ops, "/system", "Planning Customers Recommendations Models Data System Settings")]
+    [InlineData(Roles.Marketer, "/customer-reports", "Planning Customers Recommendations Models Data")]
     [InlineData(
-        Roles.Admin, "/today", "Fraud Stock Demand Prices Customers Recommendations Models Data System Settings")]
+        Roles.Admin, "/today", "Fraud Planning Customers Recommendations Models Data System Settings")]
     public async Task A_role_starts_on_its_page_and_sees_only_its_sections(string role, string start, string sections)
     {
         await using var tab = await shop.OpenAsync(role, "/");

@@ -98,8 +98,8 @@ public sealed class StockTests(DemoShop shop)
     public async Task A_planner_sees_a_promotions_effect_plans_it_and_finds_its_name_as_text_in_the_chart()
     {
         var products = await CreateAsync(shop);
-        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/promotions");
-        await tab.CheckLayoutAsync("stock-promotions");
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/calendar");
+        await tab.CheckLayoutAsync("stock-calendar");
         await FillDialogAsync(tab, tab.Button("New promotion"), ("Name", Markup), ("Discount", "120"));
         await SeeRejectionAsync(tab, "below 100%");
         await tab.FillAsync("Discount", "20", tab.Dialog);
@@ -144,19 +144,24 @@ public sealed class StockTests(DemoShop shop)
         await tab.GoToAsync(tab.Page.Url);
         await tab.SeeAsync("units in 8 of 10 cases");
 
+        await tab.OpenProductTabAsync("Forecast");
         await tab.FillAsync("Units in stock", "5000");
         await tab.Button("Compare").ClickAsync();
         await Expect(tab.Row("Units to order now").Locator("[data-title=Changed]")).ToHaveTextAsync("0");
         await FillDialogAsync(tab, tab.Button("Correct forecast"), ("Change", "50"), ("Reason", "On television"));
         await tab.SubmitAsync();
         await Expect(tab.Row("On television")).ToContainTextAsync("50.0%");
+        await tab.OpenProductTabAsync("Price");
         await FillDialogAsync(tab, tab.Button("Plan a price"), ("List price", "4.50"));
         await tab.SubmitAsync();
         await tab.SeeAsync("4.50 is planned from");
+        await tab.OpenProductTabAsync("Forecast");
         await FillDialogAsync(tab, tab.Button("Choose method"), ("Reason", "A steady trend"));
         await tab.Dialog.GetByLabel("Method", new() { Exact = true }).SelectOptionAsync("theta");
         await tab.SubmitAsync();
+        await tab.OpenProductTabAsync("History");
         await Expect(tab.Row("A steady trend")).ToContainTextAsync("theta");
+        await tab.OpenProductTabAsync("Supply");
         await FillDialogAsync(tab, tab.Button("Edit terms"), ("Pack size", "6"), ("Lead time", "400"));
         await SeeRejectionAsync(tab, "at most a year ahead");
         await tab.CheckLayoutAsync("stock-supply-editor");
@@ -207,9 +212,23 @@ public sealed class StockTests(DemoShop shop)
         await Expect(tab.Button("Dismiss")).ToHaveCountAsync(0);
         await tab.Page.Locator(".product a").First.ClickAsync();
         await tab.SeeAsync("Bought together");
-        await tab.CheckLayoutAsync("product");
-        await Expect(tab.Page.Locator("main [role=alert]")).ToHaveCountAsync(0);
-        await Expect(tab.Page.Locator("main button")).ToHaveTextAsync(["Compare"]);
+        foreach (var name in new[] { "Overview", "Forecast", "Price", "Supply" })
+        {
+            await tab.OpenProductTabAsync(name);
+            await tab.CheckLayoutAsync($"product-{name.ToLowerInvariant()}");
+            await Expect(tab.Page.Locator("main [role=alert]")).ToHaveCountAsync(0);
+            await Expect(tab.Page.Locator("main button", new() { HasNotText = "Compare" })).ToHaveCountAsync(0);
+        }
+
+        await Expect(tab.Page.Locator("nav[aria-label=Planning] a"))
+            .ToHaveTextAsync(["Reorder", "Purchasing", "Products", "Forecast", "Calendar", "Prices"]);
+        await tab.GoToAsync("/stock/health?search=no%26such&sort=orderBy");
+        Assert.EndsWith("/products?show=stock&search=no%26such&sort=orderBy", tab.Page.Url, StringComparison.Ordinal);
+        await tab.SeeAsync("Nothing in this list matches “no&such”");
+        await tab.Link("Catalogue").ClickAsync();
+        await tab.SeeAsync("No products found");
+        await tab.Link("Size curves").ClickAsync();
+        await tab.SeeAsync("No groups found");
 
         foreach (var (path, text) in new[]
         {

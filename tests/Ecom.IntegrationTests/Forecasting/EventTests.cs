@@ -127,7 +127,7 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
 
         Assert.Equal(["pen"], await FindAsync("category=Office"));
         Assert.Equal(["tea", "cola"], await FindAsync("category=Drinks"));
-        Assert.Equal(["cola"], await FindAsync("search=BEST%20C"));
+        Assert.Equal(["cola"], await FindAsync("search=BEST%20CO"));
         Assert.Equal(["cola", "pen", "tea"], await FindAsync("sort=name"));
         Assert.Equal(["pen"], await FindAsync("sort=productId&skip=1&limit=1"));
         Assert.Empty(await FindAsync("search=%25"));

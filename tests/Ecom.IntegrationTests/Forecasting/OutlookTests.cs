@@ -69,6 +69,35 @@ public sealed class OutlookTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
+    public async Task Missing_history_is_unknown_but_a_low_season_is_zero()
+    {
+        await using var shop = await StartAsync(backends);
+        var client = new PlanningClient(shop.Service.CreateClient("read"));
+
+        // The history starts on 25 May, apart from two old orders. Nothing was sold in July and August.
+        await ExecuteAsync(shop, $"""
+            insert into products (product_id, version, name, active, stock) values ('tea', 1, 'Tea', true, 5);
+            {Import("tea", 401, "10")}
+            delete from order_lines where day < '2026-05-25' and order_id not in ('tea-300', 'tea-400')
+                or day between '2026-07-01' and '2026-08-31';
+            """);
+        await shop.ForecastAllAsync();
+        await AssertLastYearAsync([.. new long?[7], 300, 0, 0, 300, 310]);
+
+        // Now the import ended in June, and live orders began in September.
+        await ExecuteAsync(shop, "update order_lines set imported_at = null where day >= '2026-09-01'");
+        await AssertLastYearAsync([.. new long?[7], 300, null, null, 300, 310]);
+
+        async Task AssertLastYearAsync(long?[] months)
+        {
+            var (outlook, plan) = (await client.GetOutlookAsync(), await shop.ReadAsync<BuyingPlan>("/v1/buying-plan"));
+            Assert.Equal(months, outlook.Periods.Take(12).Select(month => month.LastYear));
+            Assert.Equal(months, plan.Months.Select(month => month.LastYearSoldUnits));
+            Assert.Equal((null, null), (outlook.Year.LastYear, plan.Total.LastYearSoldUnits));
+        }
+    }
+
+    [Fact]
     public async Task Lead_times_and_what_if_reach_a_year_ahead()
     {
         await using var shop = await StartAsync(backends);

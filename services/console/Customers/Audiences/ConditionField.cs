@@ -100,10 +100,10 @@ public sealed record ConditionField(string Name, string Title, FieldKind Kind = 
     ];
 
     /// <summary>Identifies the field in a list.</summary>
-    public string Key { get; private init; } = Name;
+    public string Key { get; init; } = Name;
 
     /// <summary>The kinds of values to suggest for the argument, or else for the value.</summary>
-    public string? Suggestions { get; private init; }
+    public string? Suggestions { get; init; }
 
     public bool NeedsArgument => Argument is not null && Name != Replenishment;
 
