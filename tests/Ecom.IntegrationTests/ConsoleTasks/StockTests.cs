@@ -229,6 +229,7 @@ public sealed class StockTests(DemoShop shop)
         await tab.SeeAsync("No products found");
         await tab.Link("Size curves").ClickAsync();
         await tab.SeeAsync("No groups found");
+        await tab.CheckLayoutAsync("product-groups");
 
         foreach (var (path, text) in new[]
         {

@@ -18,7 +18,7 @@ internal static class ConsoleCommands
         ("orders", "/sales/orders?period=28d", null),
         ("ledger", "/customers/orders/demo-1010", null),
         ("fraud-case", "/fraud", "/fraud/cases/"),
-        ("product", "/stock", "/products/"),
+        ("product", "/products?show=stock&state=healthy&sort=-expectedPerDay", "/products/"),
         ("recommendations", "/recommendations", null),
         ("sample-shop", "/shop", null),
     ];
