@@ -51,6 +51,8 @@ public sealed record ClearanceOutcome(long Revenue, long? NetRevenue, double Lef
 {
     /// <summary>The revenue without tax, which plans of earlier releases lack.</summary>
     public long Sales => NetRevenue ?? Revenue;
+
+    public long UnitsLeft => (long)Math.Round(Leftover);
 }
 
 public sealed record SkippedProduct(string ProductId, string Reason);

@@ -22,6 +22,8 @@ public sealed record PriceAdvice(
 {
     public bool IsChange => AdvisedPrice != Price;
 
+    public bool CanAccept => IsChange && PlannedPrice is null;
+
     public Tone Tone => IsChange ? Tone.Good : Test is null ? Tone.Neutral : Tone.Info;
 
     public string TestAddress => Links.Escape($"/prices/tests?product={ProductId}&price={Test?.Price}");

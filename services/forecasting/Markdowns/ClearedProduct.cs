@@ -102,15 +102,18 @@ internal sealed class ClearedProduct
         [
             planned.Outcome switch
             {
-                MarkdownProduct.NotNeeded when planned.Units == 0 => "No markdown is needed: there is no stock.",
-                MarkdownProduct.NotNeeded => $"No markdown is needed: {stock} is forecast to sell at today's price.",
-                MarkdownProduct.Clears => $"At these prices, the forecast demand clears {stock}.",
+                _ when planned.Units == 0 => "There is no stock to clear.",
+                MarkdownProduct.NotNeeded => $"No markdown is needed for {stock} if demand reaches its forecast.",
+                MarkdownProduct.Clears => $"The prices are low enough for {stock} if demand reaches its forecast.",
                 _ when Item.Demand.Units.Sum() < 0.1 =>
-                    "No sales are forecast until then, so even the lowest allowed price may not clear the stock.",
-                _ => $"The lowest allowed price, which is set by the {_limit}, cannot clear {stock}. "
-                    + "Allow a lower price or a later date.",
+                    "Almost no sales are forecast, so even the lowest allowed price may not clear the stock.",
+                _ => $"Unless demand exceeds its forecast, the lowest allowed price, which is set by the {_limit}, "
+                    + $"cannot clear {stock}. Allow a lower price or a later date.",
             },
-            planned.WithMarkdown.Revenue < planned.WithoutMarkdown.Revenue
+            planned.Units == 0 ? null
+                : $"{planned.WithMarkdown.DescribeLeftover(planned.Units)}, and the chance of selling out is "
+                    + $"{planned.WithMarkdown.ChanceOfClearing:0%}.",
+            planned.WithMarkdown.NetRevenue < planned.WithoutMarkdown.NetRevenue
                 ? "Today's price would earn more revenue." : null,
             isReduced && _source == MarkdownProduct.Assumed
                 ? $"Sales do not show the effect of the price, so an elasticity of {_assumed.Elasticity} is assumed."

@@ -55,6 +55,9 @@ internal sealed record ClearanceOutcome(long Revenue, double Leftover, double Ch
     /// <summary>The revenue without tax, in minor units. It is null in plans of earlier releases.</summary>
     public long? NetRevenue { get; init; }
 
+    public string DescribeLeftover(long units) =>
+        $"Averaged over high and low demand, the leftover is {Math.Round(Leftover):N0} of {units:N0}";
+
     public static ClearanceOutcome From(
         (double Leftover, double Revenue, double Chance) exact, decimal taxFactor = 1) =>
         new((long)Math.Round(exact.Revenue), Math.Round(exact.Leftover, 1), Math.Round(exact.Chance, 2))

@@ -49,9 +49,31 @@ internal sealed class MarkdownPlanner(ProductStockReader stocks, PriceRuleStore 
             products.Sum(one => one.Units),
             ClearanceOutcome.Sum(products, one => one.WithMarkdown),
             ClearanceOutcome.Sum(products, one => one.WithoutMarkdown),
-            products is [var only] ? only.Explanation : Summarize(products),
+            Explain(products),
             skipped);
         return new MarkdownPreview(plan, products);
+    }
+
+    public static string Explain(MarkdownProduct[] products)
+    {
+        if (products is [var only])
+        {
+            return only.Explanation;
+        }
+
+        (int Count, string Text)[] parts =
+        [
+            (products.Count(one => one.Steps.Count > 0), "The price falls for"),
+            (products.Count(one => one.Steps.Count == 0), "The price stays for"),
+            (products.Count(one => one is { Outcome: MarkdownProduct.CannotClear, WithMarkdown.Leftover: > 0.5 }),
+                "Even the lowest allowed price leaves stock of"),
+            (products.Count(one => one is { Steps.Count: > 0, ElasticitySource: MarkdownProduct.Assumed }),
+                "The elasticity is assumed for"),
+        ];
+        var total = ClearanceOutcome.Sum(products, one => one.WithMarkdown);
+        return string.Join(' ', parts.Where(part => part.Count > 0)
+            .Select(part => $"{part.Text} {part.Count} {(part.Count == 1 ? "product" : "products")}.")
+            .Append($"{total.DescribeLeftover(products.Sum(one => one.Units))}."));
     }
 
     private static string? FindProblem(PricedProduct product, ProductStock stock) =>
@@ -59,19 +81,4 @@ internal sealed class MarkdownPlanner(ProductStockReader stocks, PriceRuleStore 
         : product.Price is not (> 0 and <= PricePlan.MaxPrice) ? "It has no price in the catalogue."
         : stock.Stock is null ? "Its stock is unknown. Report it first."
         : null;
-
-    private static string Summarize(MarkdownProduct[] products)
-    {
-        int Count(string outcome) => products.Count(one => one.Outcome == outcome);
-        (int Count, string Text)[] parts =
-        [
-            (Count(MarkdownProduct.Clears), "A markdown clears the stock of"),
-            (Count(MarkdownProduct.NotNeeded), "No markdown is needed for"),
-            (Count(MarkdownProduct.CannotClear), "The lowest allowed price cannot clear"),
-            (products.Count(one => one is { Steps.Count: > 0, ElasticitySource: MarkdownProduct.Assumed }),
-                "The elasticity is assumed for"),
-        ];
-        return string.Join(' ', parts.Where(part => part.Count > 0)
-            .Select(part => $"{part.Text} {part.Count} {(part.Count == 1 ? "product" : "products")}."));
-    }
 }

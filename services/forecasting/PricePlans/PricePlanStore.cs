@@ -14,6 +14,11 @@ internal sealed class PricePlanStore(NpgsqlDataSource database, Shop shop, TimeP
     /// <summary>An SQL expression on <c>products</c>: the kind of its plan that is not over <c>@today</c>.</summary>
     public const string CurrentKind = $"(select min(kind) {OfProduct} and price_plans.last_day >= @today)";
 
+    /// <summary>An SQL condition on <c>products</c>: a price test ended in the year before <c>@today</c>.</summary>
+    public const string WasTested = $"""
+        exists (select {OfProduct} and kind = '{PricePlan.Test}' and @today - price_plans.last_day between 1 and 365)
+        """;
+
     private const string OfProduct = """
         from price_plan_products join price_plans using (plan_id)
         where price_plan_products.product_id = products.product_id and cancelled_on is null

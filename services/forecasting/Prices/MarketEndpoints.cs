@@ -15,8 +15,9 @@ namespace Ecom.Forecasting.Prices;
 /// <summary>Endpoints for competitors' prices and price forecasts.</summary>
 internal static class MarketEndpoints
 {
+    public const int PastWeeks = 156;
+
     private const int Week = 7;
-    private const int PastWeeks = 156;
     private const int MaxWeeks = 13;
     private const int MaxPrices = 1_000;
     private const int MaxLength = 100;

@@ -83,8 +83,9 @@ internal static class PriceOutlook
     /// <returns>The forecast, or null without prices.</returns>
     public static PriceForecast? Forecast(double[] prices, double[] others, int weeks)
     {
+        // A price's own past predicts no better than no change.
         var moves = CountMoves(prices);
-        if (prices.Length < MinWeeks || moves < MinMoves)
+        if (prices.Length < MinWeeks || moves < MinMoves || CountMoves(others) == 0)
         {
             return prices.Length == 0 ? null : Stay(prices, prices[^1], weeks);
         }
@@ -93,7 +94,7 @@ internal static class PriceOutlook
         double[] logarithms = [.. prices.Select(price => Math.Log(price))];
         double[] aligned =
         [
-            .. Enumerable.Repeat(others.FirstOrDefault(1), Math.Max(0, prices.Length - others.Length)),
+            .. Enumerable.Repeat(others[0], Math.Max(0, prices.Length - others.Length)),
             .. others.TakeLast(prices.Length),
         ];
         var reverting = new PriceReversion([.. aligned.Select(price => Math.Log(price))]);
@@ -115,7 +116,7 @@ internal static class PriceOutlook
                 Price(forecast.Low95[week]),
                 Price(forecast.High95[week])))])
         {
-            BasedOn = forecast.Method == reverting.Name && CountMoves(others) > 0 ? ["history", "market"] : ["history"],
+            BasedOn = forecast.Method == reverting.Name ? ["history", "market"] : ["history"],
         };
     }
 
@@ -183,8 +184,7 @@ internal sealed record PriceWeek(int Week, long Expected, long Low80, long High8
 
 /// <summary>A price forecast for the coming weeks, in minor units of the base currency.</summary>
 /// <param name="Method">
-/// "reverting" if the price returns to its usual level of the last half year, or "stays" if no method beat a constant
-/// price.
+/// "reverting" if the price follows those of the other sellers and returns to its usual level, or else "stays".
 /// </param>
 /// <param name="Moves">The number of weeks in which the price changed.</param>
 /// <param name="Error">The method's mean error over the last half year, as a share of the price.</param>

@@ -5,7 +5,9 @@ internal static class SeasonalPrices
 {
     private const int Year = 52;
     private const int WeeksAround = 13;
-    private const double MinReduction = 0.03;
+
+    // A smaller reduction is an adjustment, which is not expected again.
+    private const double MinReduction = 0.08;
 
     // The belief that sales recur is as strong as one week at a tenth off.
     private const double Prior = 0.01;

@@ -31,6 +31,7 @@ internal static class AdviceEndpoints
             .WithParameter("search", TextSearch.ProductDescription)
             .WithParameter("sort", _sortFields.Description)
             .WithSummary("Lists price advice, highest expected gain first.")
+            .WithParameter("minGain", "Leaves out changes that gain less than this in 28 days, in minor units.")
             .WithDescription("Variants of a group that share a price are one row. `format=csv` returns a CSV file.")
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/products/{productId}/price-advice", GetPriceAdvice)
@@ -60,6 +61,7 @@ internal static class AdviceEndpoints
         string? category = null,
         string? action = null,
         string? search = null,
+        long minGain = 0,
         string sort = "-expectedGain",
         string format = CsvFile.Json,
         int? limit = null)
@@ -67,6 +69,7 @@ internal static class AdviceEndpoints
         category = CategoryPath.CleanFilter(category);
         var problem = action is not null && !PriceAdvice.Actions.Contains(action)
             ? Invalid.Field("action", $"Must be one of {string.Join(", ", PriceAdvice.Actions)}.")
+            : minGain < 0 ? Invalid.Field("minGain", "Must be at least 0.")
             : ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
                 ?? await CategoryQuery.ValidateAsync(catalogue, category, cancellation);
         if (problem is not null)
@@ -80,6 +83,7 @@ internal static class AdviceEndpoints
         var found = all.Where(offer => offer.Variants.Any(variant => matches.Contains(variant.ProductId)))
             .Select(offer => new PriceAdvisor(offer).Advise())
             .Where(advice => action is null || advice.Action == action)
+            .Where(advice => advice.AdvisedPrice == advice.Price || advice.ExpectedGain >= minGain)
             .OrderByDescending(advice => advice.Revenue)
             .ToArray();
         var count = ListQuery.MaxRows(format, limit);

@@ -25,8 +25,9 @@ internal static class BestPrice
     public static BestPriceResponse? Find(WhatIf whatIf, ProductForecast forecast, Offer offer, PriceLimits limits)
     {
         var (today, discounts, maxUnits) = (offer.Price, forecast.Discounts, limits.MaxUnits);
+        var minChance = Math.Min(offer.Rules.MinChance, offer.IsUntried ? Offer.MaxUntriedChance : 1);
         var rules = limits.MaxChange is { } max
-            ? offer.Rules with { MaxChange = max, MaxBeyondTried = max }
+            ? offer.Rules with { MaxChange = max, MaxBeyondTried = max, MinChance = minChance }
             : offer.Rules;
         var floor = new PriceRules { MinMargin = limits.MinMargin }.GetFloor(whatIf.Cost, offer.TaxFactor);
         var hasSteps = limits.Step > 1 || (!limits.IsDefault && rules.Endings is null);

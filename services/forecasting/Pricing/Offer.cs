@@ -10,6 +10,14 @@ internal sealed record Offer
     /// <summary>The number of days that units and gains refer to.</summary>
     public const int Days = 28;
 
+    /// <summary>The highest chance that is stated for an untried price. The default rules ask for more.</summary>
+    public const double MaxUntriedChance = 0.75;
+
+    /// <summary>Prices whose ratio is below this count as one price.</summary>
+    public const decimal MinTriedRatio = 1.02m;
+
+    private const double MaxChanceAfterTest = 0.9;
+
     public required IReadOnlyList<ProductPrices> Variants { get; init; }
 
     public string? Name { get; init; }
@@ -22,6 +30,9 @@ internal sealed record Offer
 
     /// <summary>The expected demand of the following period of the same length, or null if it is unknown.</summary>
     public double? LaterUnits { get; init; }
+
+    /// <summary>The variance of its sales divided by their mean, or null if it is unknown.</summary>
+    public double? Dispersion { get; init; }
 
     public double? Elasticity { get; init; }
 
@@ -38,6 +49,15 @@ internal sealed record Offer
     /// <summary>The kind of plan, a test or a markdown, that sets its price; null if there is none.</summary>
     public string? PlanKind { get; init; }
 
+    /// <summary>Whether a test of its price ended in the last year.</summary>
+    public bool WasTested { get; init; }
+
+    /// <summary>Whether a product of its category has shown its response in a test.</summary>
+    public bool IsCategoryTested { get; init; }
+
+    /// <summary>The name of the other product that is or should be tested for its category, or null.</summary>
+    public string? TestedInstead { get; init; }
+
     public PriceRules Rules { get; init; } = new();
 
     public int MinorDigits { get; init; } = 2;
@@ -53,6 +73,11 @@ internal sealed record Offer
     public long MinTried => Math.Min(Price, Variants.Min(one => one.MinTried) ?? Price);
 
     public long MaxTried => Math.Max(Price, Variants.Max(one => one.MaxTried) ?? Price);
+
+    public bool HasOwnEvidence => OwnShare >= 0.5;
+
+    /// <summary>Whether it had one price in the last year, and older sales do not show its response either.</summary>
+    public bool IsUntried => MaxTried < MinTriedRatio * MinTried && !HasOwnEvidence;
 
     /// <summary>The next planned price, if every variant has one.</summary>
     public PlannedPrice? Planned => Variants.All(one => one.Planned.Count > 0) ? Variants[0].Planned[0] : null;
@@ -77,7 +102,10 @@ internal sealed record Offer
 
         var change = Math.Log((double)price / Price);
         var breakEven = Math.Log(GetMargin(Price) / GetMargin(price)) / change;
-        return NormalDistribution.Cumulative(Math.Sign(change) * (Elasticity!.Value - breakEven) / Deviation);
+        var chance = NormalDistribution.Cumulative(Math.Sign(change) * (Elasticity!.Value - breakEven) / Deviation);
+
+        // Shops choose which prices to change, so the products that they leave alone may respond quite differently.
+        return IsUntried ? Math.Min(chance, IsCategoryTested ? MaxChanceAfterTest : MaxUntriedChance) : chance;
     }
 
     public string Format(double amount) =>

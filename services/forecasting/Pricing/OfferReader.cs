@@ -13,18 +13,37 @@ internal sealed class OfferReader(
     NpgsqlDataSource database, PriceStore prices, PriceRuleStore rules, Shop shop, TimeProvider clock)
 {
     private const int MarketDays = 60;
+    private const int MaxPeers = 200;
 
-    public Task<Offer[]> ReadAsync(string? category, CancellationToken cancellation) =>
-        ReadAsync(category is null ? "true" : StockStore.InCategory, category, null, cancellation);
+    private const string InGroup =
+        "(product_id = @productId or group_id = (select group_id from products where product_id = @productId))";
+
+    // What decides a category's test: the products that had one, and the best sellers that had only one price.
+    private static readonly string _withPeers = $"""
+        product_id in (
+            select product_id from products where {InGroup}
+            union
+            select product_id from price_plans join price_plan_products using (plan_id) join products using (product_id)
+            where kind = '{PricePlan.Test}' and category is not distinct from @category
+            union
+            (select product_id
+             from forecasts join products using (product_id) left join observed_prices using (product_id)
+             where category is not distinct from @category and (max_tried < @MinTriedRatio * min_tried) is not false
+             order by next28_days desc
+             limit {MaxPeers}))
+        """;
+
+    public async Task<Offer[]> ReadAsync(string? category, CancellationToken cancellation) => CategoryTests.Assign(
+        await ReadAsync(category is null ? "true" : StockStore.InCategory, category, null, cancellation));
 
     public async Task<Offer?> FindAsync(string productId, CancellationToken cancellation)
     {
-        const string InGroup =
-            "(product_id = @productId or group_id = (select group_id from products where product_id = @productId))";
+        var offer = Find(await ReadAsync(InGroup, null, productId, cancellation));
+        return offer is { IsUntried: true, Cost: not null, Variants: [{ Category: var category }, ..] }
+            ? Find(CategoryTests.Assign(await ReadAsync(_withPeers, category, productId, cancellation)))
+            : offer;
 
-        return Array.Find(
-            await ReadAsync(InGroup, null, productId, cancellation),
-            offer => offer.Variants.Any(variant => variant.ProductId == productId));
+        Offer? Find(Offer[] all) => Array.Find(all, one => one.Variants.Any(variant => variant.ProductId == productId));
     }
 
     private async Task<Offer[]> ReadAsync(
@@ -34,7 +53,8 @@ internal sealed class OfferReader(
             select product_id, group_name, coalesce(cost, unit_cost) as cost, stock, forecasts.lead_time_days,
                    point[:{Offer.Days}], price_ratios[:{Offer.Days}], list_ratios[:{Offer.Days}],
                    elasticity, elasticity_deviation, elasticity_own_share, advertising,
-                   {PricePlanStore.CurrentKind} as plan_kind,
+                   {PricePlanStore.CurrentKind} as plan_kind, {PricePlanStore.WasTested} as was_tested,
+                   (select dispersion from outlooks where outlooks.product_id = products.product_id),
                    (select daily_units[{Offer.Days + 1}:{2 * Offer.Days}] from outlooks
                     where outlooks.product_id = products.product_id) as later_units,
                    (select percentile_cont(0.5) within group (order by price)
@@ -52,7 +72,9 @@ internal sealed class OfferReader(
         var now = clock.GetUtcNow();
         var since = shop.GetDay(now).AddDays(-MarketDays);
         var rows = await database.QueryAsync<Variant>(
-            sql, new { category, productId, shop.BaseCurrency, since, now, today = shop.GetDay(now) }, cancellation);
+            sql,
+            new { category, productId, shop.BaseCurrency, since, now, today = shop.GetDay(now), Offer.MinTriedRatio },
+            cancellation);
         var known = await prices.ReadAsync([.. rows.Select(row => row.ProductId)], cancellation);
         var all = await rules.ReadAsync(cancellation);
         return
@@ -85,6 +107,8 @@ internal sealed class OfferReader(
                 && rows.Sum(row => row.Stock) < units.Sum() * Math.Min(1, (double)main.LeadTimeDays / Offer.Days),
             Rules = PriceRules.Find(all, variants[0].Category),
             PlanKind = rows.Max(row => row.PlanKind),
+            WasTested = rows.Any(row => row.WasTested),
+            Dispersion = main.Dispersion,
             MinorDigits = shop.MinorDigits,
         };
     }
@@ -96,6 +120,10 @@ internal sealed class OfferReader(
         public string? GroupName { get; init; }
 
         public string? PlanKind { get; init; }
+
+        public bool WasTested { get; init; }
+
+        public double? Dispersion { get; init; }
 
         public long? Cost { get; init; }
 

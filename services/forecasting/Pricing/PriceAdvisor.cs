@@ -33,6 +33,8 @@ internal sealed class PriceAdvisor(Offer offer)
 
     private double Margin => offer.Units * Math.Abs(offer.GetMargin(_today));
 
+    private double NoticeableGain => Math.Max(1, MinGain * Margin);
+
     private long[] Candidates => field ??= Steps ??
     [
         .. _rules.GetPrices(
@@ -55,7 +57,7 @@ internal sealed class PriceAdvisor(Offer offer)
         }
 
         var best = Candidates
-            .Where(price => price != _today && offer.GetGain(price) > MinGain * Margin)
+            .Where(price => price != _today && offer.GetGain(price) > NoticeableGain)
             .OrderByDescending(price => offer.GetGain(price))
             .FirstOrDefault(price => FindLimit(price) is null, _today);
         var limit = FindBindingLimit(best);
@@ -65,13 +67,15 @@ internal sealed class PriceAdvisor(Offer offer)
         }
 
         var side = offer.GetGain(_today + 1) > 0 ? "higher" : "lower";
-        var why = limit?.Name switch
+        var doubt = offer.IsUntried
+            ? "Its price hardly changed in the last year, so its sales cannot tell whether another would earn more."
+            : "Past sales cannot tell whether another price would earn more.";
+        var advice = (offer.IsShort ? null : Test(doubt)) ?? Keep(limit?.Name switch
         {
-            null or "min_chance" => "Past sales cannot tell whether another price would earn more.",
+            null when !offer.IsUntried => "No other allowed price would earn noticeably more.",
+            null or "min_chance" => doubt,
             _ => $"A {side} price may earn more, but is ruled out by {limit.Text}.",
-        };
-        var advice = (offer.IsShort ? null : Test(why))
-            ?? Keep(limit is null ? "No other allowed price would earn noticeably more." : why);
+        });
         return advice with { Limit = limit?.Name };
     }
 
@@ -135,7 +139,7 @@ internal sealed class PriceAdvisor(Offer offer)
     // Returns what rules out the nearest price that would earn more than the chosen one.
     private PriceLimit? FindBindingLimit(long chosen)
     {
-        var gain = Math.Max(offer.GetGain(chosen), MinGain * Margin);
+        var gain = Math.Max(offer.GetGain(chosen), NoticeableGain);
         var better = Candidates.Where(price => offer.GetGain(price) > gain).DefaultIfEmpty()
             .MinBy(price => Math.Abs(price - chosen));
         var direction = offer.GetGain(_today + 1) > 0 ? 1 : -1;
@@ -148,20 +152,21 @@ internal sealed class PriceAdvisor(Offer offer)
 
     private PriceAdvice Change(long price, PriceLimit? limit)
     {
-        var (isRise, gain) = (price > _today, offer.GetGain(price));
+        var (isRise, gain) = (price > _today, Math.Round(offer.GetGain(price)));
         var chance = Math.Round(Math.Min(0.99, offer.GetChance(price)), 2);
         var units = Math.Abs(Math.Pow((double)price / _today, offer.Elasticity!.Value) - 1);
-        var source = offer.OwnShare >= 0.5 ? "its own sales" : "similar products";
+        var sales = units < 0.005 ? "about as many" : $"{units:0%} {(isRise ? "fewer" : "more")}";
+        var source = offer.HasOwnEvidence ? "its own sales" : "similar products";
         return Keep("") with
         {
             Action = isRise ? "raise" : "lower",
             AdvisedPrice = price,
-            ExpectedGain = (long)Math.Round(gain),
+            ExpectedGain = (long)gain,
             ChanceOfGain = chance,
             Limit = limit?.Name,
             Reason = $"{(isRise ? "Raise" : "Lower")} to {offer.Format(price)}. Judging by {source}, it would sell "
-                + $"{units:0%} {(isRise ? "fewer" : "more")} units and earn {offer.Format(gain)} more in {Offer.Days} "
-                + $"days. The chance of a gain is {chance:0%}."
+                + $"{sales} units and earn {offer.Format(gain)} more in {Offer.Days} days. "
+                + $"The chance of a gain is {chance:0%}."
                 + (price < offer.MinTried || price > offer.MaxTried ? " This price has not been tried." : "")
                 + (limit is null ? "" : $" A larger step is ruled out by {limit.Text}."),
         };
@@ -169,9 +174,8 @@ internal sealed class PriceAdvisor(Offer offer)
 
     private PriceAdvice? Test(string why)
     {
-        var daily = offer.Units / Offer.Days;
-        var ideal =
-            PriceTestDesign.Propose(_today, offer.BreakEven, daily, UsualDispersion, offer.Elasticity).TestPrice;
+        var (daily, dispersion) = (offer.Units / Offer.Days, offer.Dispersion ?? UsualDispersion);
+        var ideal = PriceTestDesign.Propose(_today, offer.BreakEven, daily, dispersion, offer.Elasticity).TestPrice;
         var other = Candidates
             .Where(price => Math.Abs(price - _today) >= MinTestChange * _today
                 && _limits.All(limit => limit.Name == TriedPrices || limit.Allows(price))
@@ -184,12 +188,17 @@ internal sealed class PriceAdvisor(Offer offer)
             return null;
         }
 
+        if (offer.TestedInstead is { } name)
+        {
+            return Keep($"{why} A test of {name} stands for its category.");
+        }
+
         if (offer.Units < MinTestUnits)
         {
             return Keep($"{why} It sells too little for a price test.");
         }
 
-        var design = PriceTestDesign.Create(_today, other, daily, UsualDispersion, offer.Elasticity);
+        var design = PriceTestDesign.Create(_today, other, daily, dispersion, offer.Elasticity);
         if (7 * design.Weeks > Offer.Days && offer.LaterUnits < OffSeasonShare * offer.Units)
         {
             return Keep($"{why} Its season ends before a price test could finish.");
@@ -200,7 +209,8 @@ internal sealed class PriceAdvisor(Offer offer)
             Action = "test",
             Test = new AdvisedTest(other, design.Weeks, design.IsFeasible),
             Reason = $"Test {offer.Format(other)} for {design.Weeks} weeks. {why}"
-                + (design.IsFeasible ? "" : " It sells too little for a clear result alone, so test similar ones too."),
+                + (offer.IsUntried ? " The result also counts for the rest of its category." : "")
+                + (design.IsFeasible ? "" : " It sells too little for a clear result, so expect a rough one."),
         };
     }
 

@@ -1,17 +1,13 @@
 using System.ComponentModel;
-using System.Security.Claims;
-using System.Text.Json.Serialization;
 using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Reorders;
-using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
-using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Extensions.Options;
 
@@ -30,16 +26,7 @@ internal static class PriceEndpoints
             .ProducesErrors(404)
             .WithSummary("Returns a product's list prices, daily paid prices and price elasticity.")
             .RequireScope(Scopes.Read, Scopes.View);
-        app.MapPut("/v1/products/{productId}/prices/{firstDay}", PutPrice)
-            .WithName(nameof(PutPrice))
-            .WithSummary("Plans a list price that applies from a given day.")
-            .WithDescription("The request starts a forecast run, after which the forecast, plot and what-if analysis "
-                + "use the price. After that day has passed, the catalogue price applies.")
-            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
-        app.MapDelete("/v1/products/{productId}/prices/{firstDay}", DeletePrice)
-            .WithName(nameof(DeletePrice))
-            .WithSummary("Deletes a planned price, or a past price from a sheet.")
-            .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
+        app.MapPlannedPrices();
         app.MapPost("/v1/products/{productId}/what-if", PostWhatIf)
             .WithName(nameof(PostWhatIf))
             .ProducesErrors(404, 422)
@@ -95,46 +82,6 @@ internal static class PriceEndpoints
             known.Planned,
             [.. paid.Select(day => new PaidDay(day.Day, day.Units, day.Price))],
             known.Price is { } price ? (long)Math.Round(price / known.TaxFactor) : null));
-    }
-
-    private static async Task<Results<Ok<PlannedPrice>, ValidationProblem>> PutPrice(
-        string productId,
-        DateOnly firstDay,
-        PriceRequest sent,
-        PriceStore prices,
-        RunQueue runs,
-        Shop shop,
-        ClaimsPrincipal user,
-        TimeProvider clock,
-        CancellationToken cancellation)
-    {
-        var (known, now) = (await prices.ReadAsync([productId], cancellation), clock.GetUtcNow());
-        if (sent.Validate(known.GetValueOrDefault(productId), firstDay, shop.GetDay(now)) is var (field, problem))
-        {
-            return Invalid.Field(field, problem);
-        }
-
-        var planned = sent.ToPlannedPrice(productId, firstDay, user.Identity?.Name ?? "unknown", now);
-        await prices.PlanAsync([planned], cancellation);
-        await runs.RequestFreshRunAsync(cancellation);
-        return TypedResults.Ok(planned);
-    }
-
-    private static async Task<Results<NoContent, NotFound>> DeletePrice(
-        string productId,
-        DateOnly firstDay,
-        PriceStore prices,
-        RunQueue runs,
-        CancellationToken cancellation)
-    {
-        if (!await prices.DeletePastAsync(productId, firstDay, cancellation)
-            && !await prices.DeletePlannedAsync(productId, firstDay, cancellation))
-        {
-            return TypedResults.NotFound();
-        }
-
-        await runs.RequestFreshRunAsync(cancellation);
-        return TypedResults.NoContent();
     }
 
     private static async Task<Results<Ok<WhatIfResponse>, ValidationProblem, ProblemHttpResult>> PostWhatIf(
@@ -260,39 +207,4 @@ internal static class PriceEndpoints
 
     private static ProblemHttpResult NotFoundProblem(string title, string detail) =>
         TypedResults.Problem(title: title, detail: detail, statusCode: StatusCodes.Status404NotFound);
-}
-
-/// <summary>A request to plan a list price.</summary>
-/// <example>{"price": 1399}</example>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record PriceRequest
-{
-    /// <summary>The list price, in minor units of the base currency.</summary>
-    public required long Price { get; init; }
-
-    /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
-    public (string Field, string Problem)? Validate(ProductPrices? known, DateOnly firstDay, DateOnly today) =>
-        ValidatePrice(known, 2, "At most twice and at least half of today's.")
-        ?? (firstDay < today ? ("firstDay", "This day is over. Send past prices in a sheet, to /v1/prices.") : null);
-
-    /// <returns>The invalid field and the reason, or null if this can be the price of a past day.</returns>
-    public (string Field, string Problem)? ValidatePast(ProductPrices? known, DateOnly firstDay, DateOnly today) =>
-        ValidatePrice(known, 10, "At most ten times and at least a tenth of today's.")
-        ?? (firstDay < today.AddYears(-10) ? ("firstDay", "At most ten years ago.") : null);
-
-    public PlannedPrice ToPlannedPrice(string productId, DateOnly firstDay, string by, DateTimeOffset at) => new()
-    {
-        ProductId = productId,
-        FirstDay = firstDay,
-        Price = Price,
-        UpdatedAt = at,
-        UpdatedBy = by,
-    };
-
-    private (string Field, string Problem)? ValidatePrice(ProductPrices? known, double maxFactor, string range) =>
-        known is null ? ("productId", "No such product is in the catalogue.")
-        : known.Price is not > 0 ? ("price", "Today's list price is unknown: send it to ingestion first.")
-        : Price < 1 ? ("price", "Must be above 0.")
-        : Price > known.Price * maxFactor || Price < known.Price / maxFactor ? ("price", range)
-        : null;
 }

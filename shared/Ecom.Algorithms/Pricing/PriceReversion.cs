@@ -3,21 +3,19 @@ using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Pricing;
 
-/// <summary>Forecasts a mean-reverting, seasonal price that also follows other prices.</summary>
+/// <summary>Forecasts a mean-reverting price that also follows other prices.</summary>
 /// <remarks>
-/// The change over the horizon is regressed on the price's deviation from its quarterly mean, the same deviation of the
-/// other prices, and the change at the same time last year. Ridge regression (Hoerl and Kennard, "Ridge regression",
-/// Technometrics 1970) shrinks the forecast towards no change.
+/// The change over the horizon is regressed on the price's deviation from its quarterly mean, and on the same deviation
+/// of the other prices. Ridge regression (Hoerl and Kennard, Technometrics 1970) shrinks it towards no change.
 /// </remarks>
-/// <param name="others">Logarithms of the others' price in the same weeks, or empty.</param>
+/// <param name="others">Logarithms of the others' price in the same weeks.</param>
 public sealed class PriceReversion(double[] others) : IForecaster
 {
     private const int Quarter = 13;
-    private const int Year = 52;
     private const int MinWeeks = 8;
 
     // The strength of each regressor's zero-effect prior, in weeks.
-    private static readonly double[] _priorWeeks = [3, 30, 30];
+    private static readonly double[] _priorWeeks = [3, 30];
 
     /// <inheritdoc />
     public string Name => "reverting";
@@ -30,7 +28,7 @@ public sealed class PriceReversion(double[] others) : IForecaster
         for (var ahead = 1; ahead <= horizon && !history.IsEmpty; ahead++)
         {
             var effects = Fit(history, ahead);
-            var now = Regressors(history, history.Length - 1, ahead);
+            var now = Regressors(history, history.Length - 1);
             forecast[ahead - 1] = Math.Max(
                 0, history[^1] + effects.Zip(now, (effect, cause) => effect * cause).Sum());
         }
@@ -44,7 +42,7 @@ public sealed class PriceReversion(double[] others) : IForecaster
             (new double[_priorWeeks.Length, _priorWeeks.Length], new double[_priorWeeks.Length], 0);
         for (var week = MinWeeks; week + ahead < history.Length; week++, weeks++)
         {
-            var causes = Regressors(history, week, ahead);
+            var causes = Regressors(history, week);
             var change = history[week + ahead] - history[week];
             for (var row = 0; row < causes.Length; row++)
             {
@@ -66,16 +64,11 @@ public sealed class PriceReversion(double[] others) : IForecaster
         return LinearSystem.Solve(squares, products);
     }
 
-    private double[] Regressors(ReadOnlySpan<double> history, int week, int ahead)
-    {
-        var lastYear = week + ahead - Year;
-        return
-        [
-            history[week] - Mean(history, week - Quarter + 1, week),
-            week < others.Length ? others[week] - Mean(others, week - Quarter + 1, week) : 0,
-            lastYear >= ahead ? history[lastYear] - history[lastYear - ahead] : 0,
-        ];
-    }
+    private double[] Regressors(ReadOnlySpan<double> history, int week) =>
+    [
+        history[week] - Mean(history, week - Quarter + 1, week),
+        others[week] - Mean(others, week - Quarter + 1, week),
+    ];
 
     private static double Mean(ReadOnlySpan<double> values, int first, int last)
     {

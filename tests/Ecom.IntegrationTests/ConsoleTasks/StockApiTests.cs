@@ -120,5 +120,7 @@ public sealed class StockApiTests(DemoShop shop)
         await _planner.PutAsync(Service, $"{product}/supply", new { packSize = 3 });
         var offer = new { productId = id, competitor = "Rival", price = 190, observedAt = DateTime.UtcNow };
         await _planner.PostAsync(Service, "/v1/market-prices", new[] { offer });
+        var prices = new Dictionary<string, long> { [id] = 250 };
+        await _planner.PostAsync(Service, "/v1/planned-prices", new { firstDay = day, prices });
     }
 }

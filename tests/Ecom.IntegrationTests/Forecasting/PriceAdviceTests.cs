@@ -93,6 +93,77 @@ public sealed class PriceAdviceTests(Backends backends) : IClassFixture<Backends
         Assert.Equal(13, await _shop.CountAsync("past_prices"));
     }
 
+    [Theory]
+    [InlineData(-1.5)]
+    [InlineData(-2.2)]
+    public async Task A_markdown_under_fading_demand_shows_the_true_elasticity(double truth)
+    {
+        int[] cuts = [.. Enumerable.Range(0, 20).Select(at => 40 + (4 * at))];
+        await AddAsync("socks", "Basics");
+        foreach (var cut in cuts)
+        {
+            await AddAsync($"dress-{cut}", "Dresses", pounds: 14);
+        }
+
+        var sales = _shop.Service.Services.GetRequiredService<SalesStore>();
+        for (var day = 0; day < Days; day++)
+        {
+            var dresses = cuts.Select(cut => Line(
+                $"dress-{cut}",
+                40 * Math.Exp(-Math.Pow((day - cut + 40) / 70.0, 2)) * (day < cut ? 1 : Math.Pow(0.7, truth)),
+                day < cut ? 20 : 14));
+            var order = Order($"{day}", "socks", 1, LastDay.AddDays(day + 1 - Days));
+            await sales.AddAsync(order with { Lines = [Line("socks", 2_000, 20), .. dresses] }, default);
+        }
+
+        await _shop.ForecastAllAsync();
+
+        Assert.Equal(truth, await ReadElasticityAsync("dress-80") ?? 0, 0.2);
+    }
+
+    [Fact]
+    public async Task Untried_prices_get_one_test_and_the_other_advice_is_accepted_at_once()
+    {
+        await SellAsync("lamp", (order, _) => order);
+        await SellAsync("tee-s", (order, _) => order, "tee");
+        await SellAsync("tee-m", (order, _) => order, "tee");
+        foreach (var (id, units) in new[] { ("cup", 20), ("mug", 30) })
+        {
+            await SellAsync(id, (order, _) => order with { Lines = [Line(id, units, 20)] });
+        }
+
+        await _shop.ForecastAllAsync();
+        var client = new PlanningClient(_shop.Service.CreateClient("admin"));
+        var all = await client.GetPriceAdviceAsync().ToListAsync();
+
+        Assert.Equal(
+            ["raise tee-m", "raise lamp", "test mug", "keep cup"], all.Select(one => $"{one.Action} {one.ProductId}"));
+        Assert.EndsWith("A test of mug stands for its category.", all[3].Reason, StringComparison.Ordinal);
+        Assert.Equal(all[3].Reason, (await _shop.ReadAsync<PriceAdvice>("/v1/products/cup/price-advice")).Reason);
+        Assert.Equal(0.75, (await client.GetBestPriceAsync("cup", new() { MaxChange = 0.2 })).Advice!.ChanceOfGain);
+        var large = await _shop.ReadAsync<PriceAdvice[]>($"/v1/price-advice?minGain={all[0].ExpectedGain}");
+        Assert.Equal(["tee-m", "mug", "cup"], large.Select(one => one.ProductId));
+
+        var day = new DateOnly(2026, 12, 1);
+        var refused = await Assert.ThrowsAsync<EcomRequestException>(
+            () => client.AcceptPriceAdviceAsync([all[0], all[1] with { AdvisedPrice = 0 }], day));
+        Assert.Equal((400, 0), (refused.Status, await _shop.CountAsync("planned_prices")));
+        await client.AcceptPriceAdviceAsync(all, day);
+        Assert.Equal(3, await _shop.CountAsync("planned_prices where price = 2300 and first_day = '2026-12-01'"));
+
+        using var recorded = await Planner.PostAsJsonAsync(
+            "/v1/price-tests", new { productId = "lamp", testPrice = 2400, firstDay = "2026-09-01", weeks = 8 });
+        var after = await _shop.ReadAsync<PriceAdvice>("/v1/products/cup/price-advice");
+        Assert.Equal((2100, 0.9), (after.AdvisedPrice, after.ChanceOfGain));
+    }
+
+    private static OrderLine Line(string id, double units, int pounds) =>
+        new() { ProductId = id, Quantity = (int)Math.Round(units), UnitPrice = Pounds(pounds) };
+
+    private async Task AddAsync(string id, string category, int pounds = 20) =>
+        await _shop.Service.Services.GetRequiredService<StockStore>()
+            .UpsertAsync(_shop.Product(id, null) with { Category = category, Price = Pounds(pounds) }, default);
+
     private async Task SellAsync(string id, Func<OrderPlaced, long, OrderPlaced> change, string? group = null)
     {
         await _shop.PublishAsync(_shop.Product(id, stock: 500) with

@@ -31,6 +31,9 @@ public sealed class TaxTests(Backends backends) : IClassFixture<Backends>
 
         // The cost with tax is 107.10, and the price keeps its ending.
         Assert.Contains("\"floor\":10800", markdown.ToJsonString(), StringComparison.Ordinal);
+        using var anyEnding = await http.PutAsJsonAsync("/v1/price-rules", new { endings = Array.Empty<int>() });
+        markdown = await PostAsync("markdowns/preview", new { productId = "kettle", clearBy = "2026-11-30" });
+        Assert.Equal(10_710, (long)markdown["products"]![0]!["floor"]!);
         Assert.Equal("2026-12-25", (string?)(await ReadAsync("calendar?from=2026-12-25"))[0]!["firstDay"]);
 
         foreach (var (country, rate, hours) in new[] { ("CH", 0m, 2), ("DE", 0.07m, 1) })

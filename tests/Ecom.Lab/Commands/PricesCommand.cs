@@ -26,20 +26,46 @@ internal static class PricesCommand
         };
         var advice = new Option<bool>("--advice")
         {
-            Description = "Check the price advice and its chance of a gain on ten simulated shops.",
+            Description = "Check the price advice and its chance of a gain on ten simulated shops. With --sales, "
+                + "count the advice.",
+        };
+        var sales = new Option<FileInfo?>("--sales")
+        {
+            Description = "Order lines or daily totals, as for evaluate forecast. Compares the price forecast with no "
+                + "change.",
+        };
+        var fading = new Option<bool>("--fading")
+        {
+            Description = "With --sales: mark products down as their demand fades, and check the learnt elasticity.",
         };
         var columns = new PlannedOptions("price");
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
         var command = new Command("prices", "Compares learnt price and promotion effects with the true ones of an "
             + "invented shop.")
         {
-            seed, series, advice, json,
+            seed, series, sales, advice, fading, json,
         };
         columns.AddTo(command);
-        command.SetAction(parsed =>
+        command.SetAction(async (parsed, cancellation) =>
         {
+            if (parsed.GetValue(fading) && (parsed.GetValue(sales) is null || parsed.GetValue(advice)))
+            {
+                throw new SetupException("--fading needs --sales, and cannot be used with --advice.");
+            }
+
+            if (parsed.GetValue(sales) is not null && parsed.GetValue(series) is not null)
+            {
+                throw new SetupException("Use either --sales or --series.");
+            }
+
+            async Task<EvaluationResult> EvaluateAsync(ShopDemand shop) =>
+                parsed.GetValue(fading) ? new FadingEvaluation(shop, parsed.GetValue(seed)).Run()
+                : parsed.GetValue(advice) ? await new AdviceCounts(shop).RunAsync(cancellation)
+                : new PriceForecastEvaluation(shop).Run();
+
             var result = parsed.GetValue(series) is { } file
                 ? new EffectsEvaluation(file.Name, columns.GetPlanned(parsed), columns.Read(parsed, file)).Run()
+                : parsed.GetValue(sales) is { } sold ? await EvaluateAsync(ShopDemand.FromFile(sold))
                 : parsed.GetValue(advice) ? new AdviceEvaluation(parsed.GetValue(seed), _lastDay).Run()
                 : new PricesEvaluation(
                     PricedShop.Generate(new PricedShopOptions { Seed = parsed.GetValue(seed) }, _lastDay),

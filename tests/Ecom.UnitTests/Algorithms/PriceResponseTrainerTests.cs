@@ -139,6 +139,25 @@ public sealed class PriceResponseTrainerTests
         Assert.Equal(-2, learning.Fit().Find("old0", "c")!.Elasticity, 0.4);
     }
 
+    [Theory]
+    [InlineData(-0.8, 0.7)]
+    [InlineData(-2.5, 0.7)]
+    [InlineData(-2.5, 0.85)]
+    public void Fading_demand_is_not_taken_for_a_weak_response(double elasticity, double reduced)
+    {
+        var learning = new PriceResponseTrainer();
+        learning.Add("steady", null, [.. Enumerable.Repeat(50_000.0, Days)], [.. Enumerable.Repeat(1.0, Days)]);
+        for (var cut = 100; cut < 300; cut += 2)
+        {
+            double[] prices = [.. Enumerable.Range(0, Days).Select(day => day < cut ? 1 : reduced)];
+            var means = prices.Select((price, day) =>
+                200 * Math.Exp(-0.015 * Math.Max(0, day - cut + 40)) * Math.Pow(price, elasticity));
+            learning.Add($"p{cut}", null, [.. means.Select(Poisson)], prices);
+        }
+
+        Assert.Equal(elasticity, learning.Fit().Find("p200", null)!.Elasticity, 0.2);
+    }
+
     private void Add(PriceResponseTrainer learning, string product, string category, double level, double elasticity)
     {
         var (units, shop, prices) = (new double[Days], new double[Days], new double[Days]);

@@ -71,5 +71,30 @@ public sealed class PriceAdvisorTests
         Assert.Equal(0.841, (_offer with { Elasticity = breakEven + 0.2 }).GetChance(2195), 0.001);
     }
 
+    [Fact]
+    public void One_test_stands_for_the_untried_prices_of_a_category()
+    {
+        var (cup, mug, pen) = (Untried("cup", "Kitchen", 50), Untried("mug", "Kitchen", 90), Untried("pen", null, 20));
+        var tested = mug with { WasTested = true, Variants = [mug.Variants[0] with { MaxTried = 2400 }] };
+
+        Assert.Equal([("keep", null), ("test", null), ("test", null)], AdviseAll(cup, mug, pen));
+        Assert.Equal([("keep", null), ("keep", null)], AdviseAll(cup with { PlanKind = "test" }, mug));
+        Assert.Equal([("raise", 0.9), ("raise", 0.99), ("test", null)], AdviseAll(cup, tested, pen));
+        Assert.Equal([("raise", 0.75)], AdviseAll(cup with { Rules = new() { MinChance = 0.75 } }));
+
+        // A test whose price the shop never charged shows nothing.
+        Assert.Equal([("keep", null), ("test", null)], AdviseAll(cup, mug with { WasTested = true }));
+
+        static (string, double?)[] AdviseAll(params Offer[] offers) =>
+            [.. CategoryTests.Assign(offers).Select(Advise).Select(one => (one.Action, one.ChanceOfGain))];
+    }
+
+    private static Offer Untried(string id, string? category, double units) => _offer with
+    {
+        Variants = [new ProductPrices { ProductId = id, Category = category, Price = 2000 }],
+        Units = units,
+        Elasticity = -1,
+    };
+
     private static PriceAdvice Advise(Offer offer) => new PriceAdvisor(offer).Advise();
 }

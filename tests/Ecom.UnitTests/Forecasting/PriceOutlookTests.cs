@@ -43,10 +43,15 @@ public sealed class PriceOutlookTests
             prices[week] = price;
         }
 
-        var forecast = PriceOutlook.Forecast(prices, [], 4)!;
+        var forecast = PriceOutlook.Forecast(prices, [1000, 1100], 4)!;
         Assert.Equal("stays", forecast.Method);
         Assert.All(forecast.Weeks, week => Assert.Equal(prices[^1], week.Expected, 1.0));
     }
+
+    [Fact]
+    public void Without_competitors_a_price_stays_whatever_its_past() => Assert.Equal(
+        "stays",
+        PriceOutlook.Forecast([.. Enumerable.Range(0, 80).Select(week => week % 2 == 0 ? 900 : 1000)], [], 4)!.Method);
 
     [Fact]
     public void A_price_that_seldom_moved_is_forecast_to_stay()

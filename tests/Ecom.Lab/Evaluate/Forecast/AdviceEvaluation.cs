@@ -90,6 +90,7 @@ internal sealed class AdviceEvaluation(int firstSeed, DateOnly last)
                 Units = truth[product.ProductId].Units.Average() * Offer.Days,
                 Elasticity = response?.Elasticity,
                 Deviation = response?.Deviation ?? 0,
+                OwnShare = response?.OwnShare ?? 0,
             }
             select (offer, truth[product.ProductId].Elasticity);
     }

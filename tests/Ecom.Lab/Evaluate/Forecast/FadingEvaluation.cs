@@ -45,8 +45,8 @@ internal sealed class FadingEvaluation(ShopDemand shop, int seed)
         foreach (var (id, demand, cut) in curves)
         {
             double[] prices = [.. demand.Select((_, day) => day >= cut ? MarkedDown : 1)];
-            double[] units =
-                [.. demand.Zip(prices, (mean, price) => Poisson.Sample(random, 1e-9 + (mean * Math.Pow(price, truth))))];
+            var means = demand.Zip(prices, (usual, price) => usual * Math.Pow(price, truth));
+            double[] units = [.. means.Select(mean => Poisson.Sample(random, 1e-9 + mean))];
             trainer.Add(id, null, units, prices);
             if (cut is { } first)
             {

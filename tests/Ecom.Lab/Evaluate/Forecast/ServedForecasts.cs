@@ -81,7 +81,7 @@ internal sealed class ServedForecasts(ShopDemand shop, int threads, Cancellation
         }
     }
 
-    private (Dictionary<string, ProductPrices> Prices, SalesCalendar Calendar) LearnPrices(DateOnly origin)
+    public (Dictionary<string, ProductPrices> Prices, SalesCalendar Calendar) LearnPrices(DateOnly origin)
     {
         var first = origin.AddDays(1 - _options.HistoryDays);
         var paid = shop.Products.ToDictionary(product => product.Id, product => product.Paid);

@@ -90,6 +90,19 @@ public sealed class ReplayCommandTests : IDisposable
             1);
     }
 
+    [Fact]
+    public async Task A_price_that_never_changed_is_forecast_exactly_and_advised_a_test()
+    {
+        var file = WriteSales(250, _ => 12);
+
+        var forecast = (await EvaluateAsync("prices", "--sales", file))["all"];
+        var advice = Assert.Single(await EvaluateAsync("prices", "--sales", file, "--advice")).Value;
+
+        Assert.Equal((8, 0), (forecast.GetProperty("weeks").GetInt32(), forecast.GetProperty("error %").GetInt32()));
+        Assert.Equal(1, advice.GetProperty("test").GetInt32());
+        await Assert.ThrowsAsync<SetupException>(() => EvaluateAsync("prices", "--sales", file, "--fading"));
+    }
+
     private string WriteSales(int days, Func<int, int> units)
     {
         var lines = new StringBuilder(
