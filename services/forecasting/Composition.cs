@@ -14,11 +14,13 @@ using Ecom.Forecasting.Prices.History;
 using Ecom.Forecasting.PriceTests;
 using Ecom.Forecasting.Pricing;
 using Ecom.Forecasting.Refresh;
+using Ecom.Forecasting.Returns;
 using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Variants;
 using Ecom.Hosting;
 using Ecom.Hosting.Consistency;
+using Ecom.Hosting.Http;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -42,6 +44,10 @@ internal static class Composition
             .ValidateOnStart();
 
         builder.Services.AddSingleton<SalesStore>();
+        builder.Services.AddSingleton<ReturnStore>().AddHostedService<ReturnFillJob>();
+        builder.Services.AddSingleton<ReturnHistoryReader>().AddSingleton<ReturnEstimateStore>();
+        builder.Services.AddHostedService<ReturnJob>();
+        builder.AddServiceClient<MessageLog>("Ingestion");
         builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ForecastStore>();
         builder.Services.AddSingleton<RunQueue>();

@@ -6,7 +6,7 @@ namespace Ecom.Client;
 /// <param name="Months">The figures of each month.</param>
 /// <param name="Suppliers">The figures of each supplier, highest value first.</param>
 /// <param name="ProductsWithoutCost">The number of products to buy that are missing from the values.</param>
-/// <param name="ProductsWithoutStock">The number of products to buy whose unknown stock counts as 0.</param>
+/// <param name="ProductsWithoutStock">The number of products that are left out because their stock is unknown.</param>
 public sealed record BuyingPlan(
     string Currency,
     BuyingFigures Total,
@@ -69,6 +69,9 @@ public sealed record BuyingFigures
 
     /// <summary>The expected sales in units, including those that the current month has had.</summary>
     public double ForecastUnits { get; init; }
+
+    /// <summary>The expected sales less the units of them that come back and can be sold again.</summary>
+    public double NetForecastUnits { get; init; }
 
     /// <summary>The units on purchase orders a year earlier, or null before the first order.</summary>
     public long? LastYearOrderedUnits { get; init; }

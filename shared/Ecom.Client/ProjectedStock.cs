@@ -10,7 +10,7 @@ namespace Ecom.Client;
 /// <param name="OrderBy">
 /// The last day on which an order arrives before that. It can be past, and is null if no order is needed or possible.
 /// </param>
-/// <param name="UnitsLost">The units of demand that are lost even if you order today.</param>
+/// <param name="UnitsLost">The units of demand that are lost before an order of today could arrive.</param>
 /// <param name="Deliveries">The open orders that count, the earliest first.</param>
 /// <param name="PlannedOrders">The orders that Ecom expects to propose on the requested days.</param>
 /// <param name="Days">The requested days.</param>
@@ -25,7 +25,26 @@ public sealed record ProjectedStock(
     double UnitsLost,
     IReadOnlyList<OpenDelivery> Deliveries,
     IReadOnlyList<ProjectedOrder> PlannedOrders,
-    IReadOnlyList<ProjectedDay> Days);
+    IReadOnlyList<ProjectedDay> Days)
+{
+    /// <summary>False in a markdown, after a one-time purchase, or if the sale ends before an order arrives.</summary>
+    public bool CanOrder { get; init; }
+
+    /// <summary>The units at which an order is due today, allowing for returns and the supplier's calendar.</summary>
+    public double ReorderPoint { get; init; }
+
+    /// <summary>The stock level, in units, that such an order restores.</summary>
+    public double OrderUpTo { get; init; }
+
+    /// <summary>The demand of the requested days, in units.</summary>
+    public double GrossDemand { get; init; }
+
+    /// <summary>That demand less the units of it that come back and can be sold again.</summary>
+    public double NetDemand { get; init; }
+
+    /// <summary>The product's returns, or null if none are expected.</summary>
+    public ProductReturns? Returns { get; init; }
+}
 
 /// <summary>An order that is due today or is expected to become due.</summary>
 /// <param name="OrderOn">The day on which it is proposed.</param>
@@ -48,7 +67,11 @@ public sealed record ProjectedDay(
     double Stock,
     double UnitsLost,
     double PlannedStock,
-    int? LastYearStock);
+    int? LastYearStock)
+{
+    /// <summary>The resaleable units that customers send back, without new orders.</summary>
+    public double Returning { get; init; }
+}
 
 /// <summary>The part of a purchase order that has not arrived.</summary>
 /// <param name="OrderId">The ID of the purchase order.</param>
@@ -56,3 +79,20 @@ public sealed record ProjectedDay(
 /// <param name="Units">The number of units.</param>
 /// <param name="Late">Whether that day has passed.</param>
 public sealed record OpenDelivery(Guid OrderId, DateOnly ExpectedOn, int Units, bool Late);
+
+/// <summary>What is known about a product's returns.</summary>
+/// <param name="Rate">The share of sold units that is expected to come back, from 0 to 1.</param>
+/// <param name="DelayDays">The mean number of days from a sale to its return.</param>
+/// <param name="ResaleShare">The share of returned units that can be sold again, from 0 to 1.</param>
+/// <param name="SoldUnits">The units sold in the last year. With few, the figures follow similar products.</param>
+/// <param name="ReturnedUnits">The number of those units that have come back so far.</param>
+/// <param name="AssumedUnits">The returned units that count as resaleable because their refund does not say.</param>
+/// <param name="Warning">Explains refunds of more units than were sold; otherwise null.</param>
+public sealed record ProductReturns(
+    double Rate,
+    double DelayDays,
+    double ResaleShare,
+    long SoldUnits,
+    long ReturnedUnits,
+    long AssumedUnits,
+    string? Warning);

@@ -34,6 +34,15 @@ public sealed record ReorderProposal(
     /// <summary>The day of an open order that arrives too late to prevent a shortage, or null.</summary>
     public DateOnly? BridgesUntil { get; init; }
 
+    /// <summary>The units expected to sell until the delivery after this one, or until the last day of sale.</summary>
+    public int? ExpectedDemand { get; init; }
+
+    /// <summary>The returned units on which that period relies.</summary>
+    public int? ExpectedReturns { get; init; }
+
+    /// <summary>The first day on which the supplier takes the order.</summary>
+    public DateOnly? OrderOn { get; init; }
+
     /// <summary>Why the order is due or no longer due; null if the service does not provide a reason.</summary>
     public string? Reason { get; init; }
 

@@ -31,6 +31,12 @@ public sealed record SupplierTerms
 
     /// <summary>The minimum order value in minor units of that currency. Null keeps it, and 0 removes it.</summary>
     public long? MinimumOrderValue { get; init; }
+
+    /// <summary>The weekdays on which it takes orders, such as monday. Null keeps them, and [] means all.</summary>
+    public IReadOnlyList<string>? OrderDays { get; init; }
+
+    /// <summary>Its holidays, which do not count as lead time. Null keeps them, and [] removes them.</summary>
+    public IReadOnlyList<ClosedPeriod>? ClosedPeriods { get; init; }
 }
 
 /// <summary>A supplier. Null terms use the platform's settings.</summary>
@@ -71,6 +77,12 @@ public sealed record ShopSupplier(
 
     /// <summary>The minimum value of an order, in minor units of the supplier's currency.</summary>
     public long? MinimumOrderValue { get; init; }
+
+    /// <summary>The weekdays on which it takes orders, such as monday. An empty list means all.</summary>
+    public IReadOnlyList<string>? OrderDays { get; init; }
+
+    /// <summary>Its holidays, which do not count as lead time.</summary>
+    public IReadOnlyList<ClosedPeriod>? ClosedPeriods { get; init; }
 }
 
 /// <summary>
@@ -154,6 +166,9 @@ public sealed record StockHealth(
     double? DaysOfCover,
     double? UnitsLost)
 {
+    /// <summary>The daily demand less the units of it that come back and can be sold again.</summary>
+    public double NetPerDay { get; init; }
+
     /// <summary>The units owed to customers.</summary>
     public int BackOrders { get; init; }
 
@@ -189,3 +204,8 @@ public sealed record StockHealth(
     /// <summary>The revenue at risk without tax, in minor units.</summary>
     public long? NetRevenueAtRisk { get; init; }
 }
+
+/// <summary>Days on which a supplier neither takes orders nor works on them.</summary>
+/// <param name="FirstDay">The first closed day.</param>
+/// <param name="LastDay">The last closed day.</param>
+public sealed record ClosedPeriod(DateOnly FirstDay, DateOnly LastDay);

@@ -57,7 +57,8 @@ internal static class PlanCommand
                 """),
             Subcommand("suppliers",
                 "supplier; optionally name, leadTimeDays, leadTimeDeviation, minimumQuantity, packSize, address, "
-                + "currency, minimumOrderValue and orderCost, the fixed cost of ordering one product",
+                + "currency, minimumOrderValue, orderDays, closedPeriods and orderCost, "
+                + "the fixed cost of ordering one product",
                 """
                 supplier;leadTimeDays;orderCost
                 Lamps Ltd;12;7,50

@@ -57,7 +57,7 @@ internal sealed class DemoRun(DemoOptions options, TimeProvider clock)
         var fashion = options.Fashion is null ? null : simulation.GenerateFashion(options.Fashion);
         if (fashion is not null)
         {
-            await FashionPlans.AddSuppliersAsync(client, cancellation);
+            await FashionPlans.AddSuppliersAsync(client, clock, cancellation);
         }
 
         await DemoLookups.AddAsync(client, cancellation);

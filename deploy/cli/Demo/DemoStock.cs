@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Simulator.Fashion;
 
@@ -24,9 +25,11 @@ internal static class DemoStock
             return;
         }
 
+        var today = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime);
         foreach (var (id, terms) in _suppliers)
         {
-            await client.PutAsync(Service, $"/v1/suppliers/{id}", terms, cancellation);
+            var body = id == "meridian" ? AddCalendar(terms, today) : terms;
+            await client.PutAsync(Service, $"/v1/suppliers/{id}", body, cancellation);
         }
 
         var due = await ListAsync("/v1/reorder-proposals?state=open&sort=-revenueAtRisk&limit=50");
@@ -42,7 +45,6 @@ internal static class DemoStock
             }
         }
 
-        var today = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime);
         await DemoPurchases.AddAsync(client, due, [.. _suppliers.Select(one => one.Id)], today, cancellation);
         var closure = new { name = "Stocktaking", kind = "closed", firstDay = today.AddDays(28) };
         await client.PutAsync(Service, "/v1/events/stocktaking", closure, cancellation);
@@ -61,6 +63,17 @@ internal static class DemoStock
 
         async Task<IReadOnlyList<JsonNode>> ListAsync(string path) =>
             (await client.GetAsync(Service, path, cancellation)).Rows();
+    }
+
+    /// <summary>Gives a supplier two order days and three weeks of holiday in the next August.</summary>
+    public static object AddCalendar(object terms, DateOnly today)
+    {
+        var year = today.AddMonths(5).Year;
+        var body = JsonSerializer.SerializeToNode(terms, JsonSerializerOptions.Web)!;
+        body["orderDays"] = new JsonArray("monday", "thursday");
+        body["closedPeriods"] =
+            new JsonArray(new JsonObject { ["firstDay"] = $"{year}-08-01", ["lastDay"] = $"{year}-08-21" });
+        return body;
     }
 
     private static string GetProduct(JsonNode row) => (string)row["productId"]!;

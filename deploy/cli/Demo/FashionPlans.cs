@@ -7,12 +7,14 @@ internal static class FashionPlans
 {
     private const string Service = "forecasting";
 
-    public static async Task AddSuppliersAsync(SystemClient client, CancellationToken cancellation)
+    public static async Task AddSuppliersAsync(SystemClient client, TimeProvider clock, CancellationToken cancellation)
     {
+        var today = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime);
         foreach (var supplier in FashionShop.Suppliers)
         {
             var terms = new { supplier.Name, supplier.LeadTimeDays, supplier.LeadTimeDeviation, supplier.PackSize };
-            await client.PutAsync(Service, $"/v1/suppliers/{supplier.Id}", terms, cancellation);
+            var body = supplier == Supplier.Overseas ? DemoStock.AddCalendar(terms, today) : terms;
+            await client.PutAsync(Service, $"/v1/suppliers/{supplier.Id}", body, cancellation);
         }
     }
 

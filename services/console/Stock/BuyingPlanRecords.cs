@@ -34,6 +34,7 @@ public sealed record BuyingFigures(
     long OrderedValue,
     long UnitsWithoutCost,
     double ForecastUnits,
+    double NetForecastUnits,
     long? LastYearOrderedUnits,
     long? LastYearOrderedValue,
     long? LastYearSoldUnits,

@@ -29,8 +29,6 @@ public sealed record Forecast(
     DateOnly Origin,
     double Next28Days,
     ForecastRange? Next28DaysIntervals,
-    double ReorderPoint,
-    double OrderUpTo,
     string? Warning,
     int? UnitsSetAside,
     OneOffOrder[]? OrdersSetAside,

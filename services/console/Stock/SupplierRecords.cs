@@ -26,6 +26,20 @@ public sealed record Supplier(
     public string? Currency { get; set; }
 
     public long? MinimumOrderValue { get; set; }
+
+    public string[] OrderDays { get; set; } = [];
+
+    public List<ClosedPeriod> ClosedPeriods { get; init; } = [];
+
+    public bool HasOrderDay(DayOfWeek day) => OrderDays.Contains($"{day}", StringComparer.OrdinalIgnoreCase);
+}
+
+/// <summary>The days of a supplier's holiday.</summary>
+public sealed record ClosedPeriod
+{
+    public DateOnly? FirstDay { get; set; }
+
+    public DateOnly? LastDay { get; set; }
 }
 
 /// <summary>How a product is bought.</summary>

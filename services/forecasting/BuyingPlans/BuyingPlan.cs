@@ -6,7 +6,7 @@ namespace Ecom.Forecasting.BuyingPlans;
 /// <param name="Months">The figures of each month.</param>
 /// <param name="Suppliers">The figures of each supplier, highest value first.</param>
 /// <param name="ProductsWithoutCost">The number of products to buy that are missing from the values.</param>
-/// <param name="ProductsWithoutStock">The number of products to buy whose unknown stock counts as 0.</param>
+/// <param name="ProductsWithoutStock">The number of products that are left out because their stock is unknown.</param>
 internal sealed record BuyingPlan(
     string Currency,
     BuyingFigures Total,
@@ -73,6 +73,9 @@ internal sealed record BuyingFigures
     /// <summary>The expected sales in units, including those that the current month has had.</summary>
     public double ForecastUnits { get; set; }
 
+    /// <summary>The expected sales less the units of them that come back and can be sold again.</summary>
+    public double NetForecastUnits { get; set; }
+
     /// <summary>The units on purchase orders a year earlier, or null before the first order.</summary>
     public long? LastYearOrderedUnits { get; set; }
 
@@ -98,6 +101,7 @@ internal sealed record BuyingFigures
             sum.OrderedValue = Add(sum.OrderedValue, part.OrderedValue);
             sum.UnitsWithoutCost += part.UnitsWithoutCost;
             sum.ForecastUnits += part.ForecastUnits;
+            sum.NetForecastUnits += part.NetForecastUnits;
             sum.LastYearOrderedUnits = Add(sum.LastYearOrderedUnits, part.LastYearOrderedUnits);
             sum.LastYearOrderedValue = Add(sum.LastYearOrderedValue, part.LastYearOrderedValue);
             sum.LastYearSoldUnits = Add(sum.LastYearSoldUnits, part.LastYearSoldUnits);
@@ -111,6 +115,7 @@ internal sealed record BuyingFigures
         }
 
         sum.ForecastUnits = Math.Round(sum.ForecastUnits, 1);
+        sum.NetForecastUnits = Math.Round(sum.NetForecastUnits, 1);
         return sum;
     }
 

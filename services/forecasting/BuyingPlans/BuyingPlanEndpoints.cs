@@ -32,7 +32,8 @@ internal static class BuyingPlanEndpoints
             .WithParameter("by", By)
             .WithSummary("Returns twelve months of purchases by month and supplier, beside last year.")
             .WithDescription("The plan contains the purchase orders, and the orders that will be proposed if sales "
-                + "follow the forecast. `format=csv` returns one row for each supplier and month.")
+                + "follow the forecast. It counts on returns, and leaves out products whose stock is unknown. "
+                + "`format=csv` returns one row for each supplier and month.")
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/buying-plan/products", GetBuyingPlanProducts)
             .WithName(nameof(GetBuyingPlanProducts))
@@ -93,7 +94,7 @@ internal static class BuyingPlanEndpoints
             rows.Count(row => row.LacksStock)));
 
         BuyingFigures[] SumMonths(IEnumerable<ProductPurchases> some) =>
-            [.. year.Names.Select((name, month) => BuyingFigures.Sum(some.Select(row => row.Months[month]), name))];
+            [.. year.Names.Select((name, month) => BuyingFigures.Sum(some.Select(row => row.GetCounted(month)), name))];
     }
 
     private static async Task<Results<Ok<IReadOnlyList<ProductBuyingPlan>>, FileContentHttpResult, ValidationProblem>>
@@ -135,7 +136,7 @@ internal static class BuyingPlanEndpoints
                 _ => true,
             })
             .Select(row => row.ToPlan(month))
-            .Where(row => row.Total.Units > 0 && matches.Contains(row.ProductId))
+            .Where(row => (row.Total.Units > 0 || missing == "stock") && matches.Contains(row.ProductId))
             .OrderBy(row => (row.ProductId, row.Supplier))
             .ToArray();
         var count = ListQuery.MaxRows(format, limit);
@@ -179,5 +180,6 @@ internal static class BuyingPlanEndpoints
                 ("lastYearOrderedValueMinorUnits", row => figures(row).LastYearOrderedValue),
                 ("lastYearSoldUnits", row => figures(row).LastYearSoldUnits),
                 ("lastYearSoldCostMinorUnits", row => figures(row).LastYearSoldCost),
+                ("netForecastUnits", row => figures(row).NetForecastUnits),
             ]);
 }

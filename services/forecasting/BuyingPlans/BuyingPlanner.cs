@@ -68,6 +68,7 @@ internal sealed class ProductPurchases(BoughtProduct product, PlanYear year, boo
     private const int Year = BuyingPlan.MonthCount;
 
     private FutureOrders[] _future = [];
+    private double _returnedShare;
 
     public BoughtProduct Product => product;
 
@@ -75,15 +76,27 @@ internal sealed class ProductPurchases(BoughtProduct product, PlanYear year, boo
 
     public bool LacksCost => Months.Any(month => month.UnitsWithoutCost > 0);
 
-    public bool LacksStock => product.Stock is null && _future.Length > 0;
+    /// <summary>Whether it has demand but no known stock, so that nothing can be planned for it.</summary>
+    public bool LacksStock { get; private set; }
+
+    /// <summary>Returns what a month adds to the totals. Without known stock, that is only the real orders.</summary>
+    public BuyingFigures GetCounted(int month) => !LacksStock ? Months[month] : Months[month] with
+    {
+        ForecastUnits = 0,
+        NetForecastUnits = 0,
+        LastYearSoldUnits = null,
+        LastYearSoldCost = null,
+    };
 
     public void AddFuture(ProductStock stock, FutureOrders[] future)
     {
+        LacksStock = stock.Stock is null && stock.Projection.Outlook.Sum(0, ProductStock.YearDays) > 0;
+        _returnedShare = stock.Projection.Returns.Share;
         _future = Array.FindAll(future, orders => GetMonth(orders) < Year);
         foreach (var (month, figures) in Months.Index())
         {
             var first = year.GetFirstDay(month);
-            figures.ForecastUnits += stock.Projection.Outlook.Sum(first, year.GetFirstDay(month + 1) - first);
+            AddDemand(figures, stock.Projection.Outlook.Sum(first, year.GetFirstDay(month + 1) - first));
             figures.PlannedUnits = _future.Sum(orders => GetMonth(orders) == month ? orders.Units : 0);
             figures.PlannedValue = Round(figures.PlannedUnits * product.UnitCost);
             figures.UnitsWithoutCost += product.UnitCost is null ? figures.PlannedUnits : 0;
@@ -111,7 +124,7 @@ internal sealed class ProductPurchases(BoughtProduct product, PlanYear year, boo
         var figures = Months[(month + Year) % Year];
         if (month >= 0)
         {
-            figures.ForecastUnits += sold.Units;
+            AddDemand(figures, sold.Units);
         }
         else if (figures.LastYearSoldUnits is not null)
         {
@@ -132,6 +145,12 @@ internal sealed class ProductPurchases(BoughtProduct product, PlanYear year, boo
             first.Units > 0 ? year.Today.AddDays(first.FirstDay) : null,
             first.LastDay is { } last ? year.Today.AddDays(last) : null,
             BuyingFigures.Sum(Months.Where(figures => month is null || figures.Month == month), month));
+    }
+
+    private void AddDemand(BuyingFigures figures, double units)
+    {
+        figures.ForecastUnits += units;
+        figures.NetForecastUnits += units * (1 - _returnedShare);
     }
 
     private int GetMonth(FutureOrders orders) => byDelivery ? orders.ArrivalMonth : orders.OrderMonth;

@@ -12,6 +12,11 @@ internal sealed class FutureOrderCache
 
     public FutureOrders[] Get(ProductStock product)
     {
+        if (product.Stock is null)
+        {
+            return [];
+        }
+
         var inputs = GetHash(product.Projection, product.Today);
         return _plans.TryGetValue(product.ProductId, out var known) && known.Inputs == inputs
             ? known.Orders
@@ -38,7 +43,8 @@ internal sealed class FutureOrderCache
             var earlier = orders.TakeWhile(one => one.Day < order.Day)
                 .Select(one => new StockDelivery(one.ArrivalDay, one.Quantity));
             var path = (stock with { Deliveries = [.. stock.Deliveries, .. earlier] }).Project(stock.EndDay);
-            return path.FindShortage(order.Day == 0 ? 0 : order.ArrivalDay) - path.LeadTime;
+            return stock.GetLastOrderDay(
+                path.FindShortage(order.ArrivalDay == stock.GetArrival(0) ? 0 : order.ArrivalDay));
         }
     }
 
@@ -47,8 +53,18 @@ internal sealed class FutureOrderCache
     {
         var hash = new HashCode();
         hash.Add(today);
-        hash.Add(stock with { Outlook = stock.Outlook with { Units = [] }, Deliveries = [] });
+        hash.Add(stock with
+        {
+            Outlook = stock.Outlook with { Units = [] },
+            Deliveries = [],
+            Returns = stock.Returns with { Shares = [], Due = [] },
+            Calendar = OrderCalendar.Always,
+        });
         hash.AddBytes(MemoryMarshal.AsBytes(stock.Outlook.Units.AsSpan()));
+        hash.AddBytes(MemoryMarshal.AsBytes(stock.Returns.Shares.AsSpan()));
+        hash.AddBytes(MemoryMarshal.AsBytes(stock.Returns.Due.AsSpan()));
+        hash.AddBytes(MemoryMarshal.AsBytes(stock.Calendar.OrderDays.AsSpan()));
+        hash.AddBytes(MemoryMarshal.AsBytes(stock.Calendar.Closed.AsSpan()));
         foreach (var delivery in stock.Deliveries)
         {
             hash.Add(delivery);

@@ -1,8 +1,8 @@
 using System.Data;
-using System.Text.Json;
 using Dapper;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Contracts.Forecasts;
+using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Sales;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
@@ -26,8 +26,8 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
 
     static ForecastStore()
     {
-        SqlMapper.AddTypeHandler(new JsonHandler<IReadOnlyList<MethodBacktest>>());
-        SqlMapper.AddTypeHandler(new JsonHandler<ForecastSeason>());
+        SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyList<MethodBacktest>>());
+        SqlMapper.AddTypeHandler(new JsonColumnReader<ForecastSeason>());
     }
 
     /// <summary>Saves a batch, advances the run's cursor and publishes the demand in one transaction.</summary>
@@ -284,15 +284,6 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
             Origin = forecasts[0].Origin,
             ForecastedAt = forecasts[0].ForecastedAt,
         });
-
-    private sealed class JsonHandler<T> : SqlMapper.TypeHandler<T>
-    {
-        public override T? Parse(object value) =>
-            JsonSerializer.Deserialize<T>((string)value, JsonSerializerOptions.Web);
-
-        public override void SetValue(IDbDataParameter parameter, T? value) =>
-            parameter.Value = JsonSerializer.Serialize(value, JsonSerializerOptions.Web);
-    }
 }
 
 /// <summary>The state of the newest run, as the forecast job needs it.</summary>

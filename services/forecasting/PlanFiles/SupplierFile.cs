@@ -13,7 +13,7 @@ internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, Shop 
     public static string[] Optional { get; } =
     [
         "name", "leadTimeDays", "leadTimeDeviation", "minimumQuantity", "packSize", "orderCost", "address", "currency",
-        "minimumOrderValue",
+        "minimumOrderValue", "orderDays", "closedPeriods",
     ];
 
     /// <summary>Saves the valid lines and rejects the others.</summary>
@@ -64,10 +64,23 @@ internal sealed class SupplierFile(PlanFile file, SupplierStore suppliers, Shop 
             MinimumOrderValue = line.Has("minimumOrderValue")
                 ? line.Money("minimumOrderValue", ExchangeRate.GetDigits(code), code) ?? 0
                 : null,
+            OrderDays = line.Has("orderDays") ? [.. line.Ranges("orderDays").SelectMany(GetWeekdays)] : null,
+            ClosedPeriods = line.Has("closedPeriods") ? [.. line.Ranges("closedPeriods").Select(GetPeriod)] : null,
             UpdatedAt = at,
             UpdatedBy = by,
         };
 
+        ClosedPeriod GetPeriod((string First, string Last) range) =>
+            new(line.Day("closedPeriods", range.First), line.Day("closedPeriods", range.Last));
+
         T Entered<T>(string column, Func<string, T> read, T then) => line.Has(column) ? read(column) : then;
+    }
+
+    // Unknown names are kept, so that the validation explains them.
+    private static IEnumerable<string> GetWeekdays((string First, string Last) range)
+    {
+        var week = SupplierCalendar.Weekdays;
+        var (first, last) = (SupplierCalendar.ToWeekday(range.First), SupplierCalendar.ToWeekday(range.Last));
+        return [first, .. week.Concat(week).SkipWhile(day => day != first).TakeWhile(day => day != last), last];
     }
 }

@@ -99,7 +99,7 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
     private static double[] GetLostUnits(StockProjection stock, double factor)
     {
         var demand = stock.Outlook with { Units = [.. stock.Outlook.Units.Select(units => (float)(units * factor))] };
-        var days = stock.CanReplenish ? stock.Policy.LeadTime : stock.EndDay;
+        var days = stock.CanReplenish ? stock.GetArrival(0) : stock.EndDay;
         return (stock with { Outlook = demand }).Project(days).Lost;
     }
 

@@ -139,7 +139,7 @@ internal sealed class PurchaseEditor(
         return order;
 
         Purchase Add(PurchaseTerms terms, PurchaseLineRequest added) => order.WithLine(
-            terms.ToLine(order) with { ExpectedOn = today.AddDays(terms.GetLeadTime(supplier)) },
+            terms.ToLine(order) with { ExpectedOn = terms.GetArrival(supplier, today) },
             added with { ExpectedOn = added.ExpectedOn ?? sent.ExpectedOn });
     }
 

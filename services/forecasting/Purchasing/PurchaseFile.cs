@@ -183,8 +183,8 @@ internal sealed class PurchaseFile(
                 "number",
                 $"{order.Number} was placed in Ecom without this product. Add the line there, or use another number.");
             var terms = _products.GetKnown(row.ProductId);
-            var days = terms.GetLeadTime(_names.Find(order.Supplier));
-            line = terms.ToLine(order) with { ExpectedOn = shop.GetDay(order.PlacedAt).AddDays(days) };
+            var arrival = terms.GetArrival(_names.Find(order.Supplier), shop.GetDay(order.PlacedAt));
+            line = terms.ToLine(order) with { ExpectedOn = arrival };
         }
 
         order = order.WithLine(line, new()

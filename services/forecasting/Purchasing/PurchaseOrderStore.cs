@@ -70,7 +70,7 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, PurchaseStor
     /// <summary>Records an order that was placed without a proposal.</summary>
     /// <param name="order">The order. Omitted values come from the product's supply terms.</param>
     /// <param name="by">The person or API key.</param>
-    /// <param name="leadTimeDays">The lead time to use if neither the product nor its supplier has one.</param>
+    /// <param name="leadTimeDays">The days until it arrives, unless the order states a time.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     /// <returns>The order, or null if the product is in neither the catalogue nor any sale.</returns>
     public async Task<PurchaseOrder?> PlaceAsync(
@@ -81,7 +81,7 @@ internal sealed class PurchaseOrderStore(NpgsqlDataSource database, PurchaseStor
                 expected_at)
             select @orderId, @ProductId, coalesce(@Supplier, supplier), coalesce(@UnitCost, unit_cost, cost), @Quantity,
                    @now, @by,
-                   coalesce(@ExpectedAt, @now + make_interval(days => coalesce(lead_time_days, @leadTimeDays)))
+                   coalesce(@ExpectedAt, @now + make_interval(days => @leadTimeDays))
             from (select @ProductId as product_id) as sent
             left join products using (product_id)
             left join ({SupplyStore.Terms}) as terms using (product_id)

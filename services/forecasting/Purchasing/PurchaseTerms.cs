@@ -39,6 +39,9 @@ internal sealed record PurchaseTerms
         };
     }
 
-    public int GetLeadTime(Supplier? from) =>
-        from?.SupplierId == Supplier ? LeadTimeDays : from?.LeadTimeDays ?? LeadTimeDays;
+    public DateOnly GetArrival(Supplier? from, DateOnly orderedOn)
+    {
+        var leadTime = from?.SupplierId == Supplier ? LeadTimeDays : from?.LeadTimeDays ?? LeadTimeDays;
+        return orderedOn.AddDays(from?.GetCalendar(orderedOn).GetArrival(0, leadTime) ?? leadTime);
+    }
 }

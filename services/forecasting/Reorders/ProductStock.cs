@@ -1,6 +1,7 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Inventory;
 using Ecom.Forecasting.Forecasts;
+using Ecom.Forecasting.Returns;
 using Ecom.Forecasting.Suppliers;
 
 namespace Ecom.Forecasting.Reorders;
@@ -59,6 +60,12 @@ internal sealed record ProductStock
     /// <summary>The effective supply terms, or null if none were entered.</summary>
     public ProductSupply? Supply { get; init; }
 
+    /// <summary>What comes back from customers, or null if nothing does.</summary>
+    public ReturnEstimate? Returns { get; init; }
+
+    /// <summary>The supplier's calendar from today.</summary>
+    public OrderCalendar Calendar { get; init; } = OrderCalendar.Always;
+
     /// <summary>The open orders that count, the earliest first.</summary>
     public IReadOnlyList<OpenDelivery> Deliveries { get; init; } = [];
 
@@ -76,7 +83,8 @@ internal sealed record ProductStock
     {
         var policy = new OrderTerms(options, Supply, null) { EconomicDays = Outlook?.EconomicDays }
             .GetPolicy(Today.AddDays(-1), leadTimeDays);
-        var days = DemandOutlook.YearDays + (2 * policy.LeadTime) + policy.ReviewPeriod + policy.CoverPeriods;
+        var lastArrival = Calendar.GetArrival(DemandOutlook.YearDays, policy.LeadTime);
+        var days = lastArrival + policy.LeadTime + policy.ReviewPeriod + policy.CoverPeriods;
         return this with
         {
             Projection = new StockProjection(GetDemand(days), policy)
@@ -84,6 +92,8 @@ internal sealed record ProductStock
                 Stock = Stock ?? 0,
                 BackOrders = BackOrders,
                 Deliveries = [.. Deliveries.Select(one => new StockDelivery(one.GetDay(Today), one.Units))],
+                Returns = Returns?.GetOutlook(Today) ?? ReturnOutlook.None,
+                Calendar = Calendar,
                 PackSize = Supply?.PackSize ?? 1,
                 MinQuantity = Supply?.MinimumQuantity ?? 0,
                 FixedQuantity = Supply?.OrderQuantity,

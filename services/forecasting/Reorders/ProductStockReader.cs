@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
+using Ecom.Algorithms.Inventory;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.PricePlans;
+using Ecom.Forecasting.Returns;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Shops;
@@ -91,11 +93,15 @@ internal sealed class ProductStockReader(
         var terms = await connection.QueryAsync<ProductSupply>(
             $"{SupplyStore.Terms} where product_id = any(@productIds)", new { productIds }, cancellation);
         var supplies = terms.ToDictionary(supply => supply.ProductId);
+        var returns = await ReturnEstimateStore.ReadAsync(connection, productIds, shop, now, cancellation);
+        var calendars = await SupplierStore.ReadCalendarsAsync(connection, terms, shop.GetDay(now), cancellation);
         return products.ConvertAll(product => (product with
         {
             Today = shop.GetDay(now),
             Outlook = outlooks.GetValueOrDefault(product.ProductId),
             Supply = supplies.GetValueOrDefault(product.ProductId),
+            Returns = returns.GetValueOrDefault(product.ProductId),
+            Calendar = calendars.GetValueOrDefault(product.ProductId, OrderCalendar.Always),
             Deliveries = [.. deliveries[product.ProductId]],
         }).WithProjection(options.Value));
     }

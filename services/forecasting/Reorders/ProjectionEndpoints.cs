@@ -1,6 +1,7 @@
 using System.Globalization;
 using Ecom.Algorithms.Inventory;
 using Ecom.Forecasting.Api;
+using Ecom.Forecasting.Returns;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -64,14 +65,16 @@ internal static class ProjectionEndpoints
             ("stock", row => row.Stock),
             ("unitsLost", row => row.UnitsLost),
             ("plannedStock", row => row.PlannedStock),
-            ("lastYearStock", row => row.LastYearStock));
+            ("lastYearStock", row => row.LastYearStock),
+            ("returning", row => row.Returning));
     }
 
-    private static ProjectedStock Describe(ProductStock product, IReadOnlyList<StockDay> lastYear)
+    internal static ProjectedStock Describe(ProductStock product, IReadOnlyList<StockDay> lastYear)
     {
         var (review, projection) = (new StockReview(product), product.Projection);
         var plan = projection.Plan(lastYear.Count);
         var arriving = projection.Deliveries.ToLookup(delivery => delivery.Day, delivery => delivery.Units);
+        var demand = projection.Outlook.Sum(0, Math.Min(lastYear.Count, projection.EndDay));
         return new ProjectedStock(
             product.ProductId,
             review.State!,
@@ -91,8 +94,19 @@ internal static class ProjectionEndpoints
                     Round(review.Path.Stock[day]),
                     Round(review.Path.Lost[day]),
                     Round(plan.Stock[day]),
-                    before.Stock)),
-            ]);
+                    before.Stock)
+                {
+                    Returning = Round(Math.Max(0, review.Path.Returned[day])),
+                }),
+            ])
+        {
+            CanOrder = projection.CanReplenish,
+            ReorderPoint = review.Order.Levels.ReorderPoint,
+            OrderUpTo = review.Order.Levels.OrderUpTo,
+            GrossDemand = Round(demand),
+            NetDemand = Round(demand * (1 - projection.Returns.Share)),
+            Returns = product.Returns is { } returns ? ProductReturns.From(returns) : null,
+        };
 
         ProjectedOrder ToOrder(PlannedOrder order) =>
             new(product.Today.AddDays(order.Day), product.Today.AddDays(order.ArrivalDay), order.Quantity);
@@ -111,7 +125,7 @@ internal static class ProjectionEndpoints
 /// <param name="OrderBy">
 /// The last day on which an order arrives before that. It can be past, and is null if no order is needed or possible.
 /// </param>
-/// <param name="UnitsLost">The units of demand that are lost even if you order today.</param>
+/// <param name="UnitsLost">The units of demand that are lost before an order of today could arrive.</param>
 /// <param name="Deliveries">The open orders that count, the earliest first.</param>
 /// <param name="PlannedOrders">The orders that Ecom expects to propose on the requested days.</param>
 /// <param name="Days">The requested days.</param>
@@ -126,7 +140,26 @@ internal sealed record ProjectedStock(
     double UnitsLost,
     IReadOnlyList<OpenDelivery> Deliveries,
     IReadOnlyList<ProjectedOrder> PlannedOrders,
-    IReadOnlyList<ProjectedDay> Days);
+    IReadOnlyList<ProjectedDay> Days)
+{
+    /// <summary>False in a markdown, after a one-time purchase, or if the sale ends before an order arrives.</summary>
+    public bool CanOrder { get; init; }
+
+    /// <summary>The units at which an order is due today, allowing for returns and the supplier's calendar.</summary>
+    public double ReorderPoint { get; init; }
+
+    /// <summary>The stock level, in units, that such an order restores.</summary>
+    public double OrderUpTo { get; init; }
+
+    /// <summary>The demand of the requested days, in units.</summary>
+    public double GrossDemand { get; init; }
+
+    /// <summary>That demand less the units of it that come back and can be sold again.</summary>
+    public double NetDemand { get; init; }
+
+    /// <summary>The product's returns, or null if none are expected.</summary>
+    public ProductReturns? Returns { get; init; }
+}
 
 /// <summary>An order that is due today or is expected to become due.</summary>
 /// <param name="OrderOn">The day on which it is proposed.</param>
@@ -149,4 +182,8 @@ internal sealed record ProjectedDay(
     double Stock,
     double UnitsLost,
     double PlannedStock,
-    int? LastYearStock);
+    int? LastYearStock)
+{
+    /// <summary>The resaleable units that customers send back, without new orders.</summary>
+    public double Returning { get; init; }
+}

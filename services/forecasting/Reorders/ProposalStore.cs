@@ -30,6 +30,7 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
                    coalesce(received_quantity, 0) as received_quantity,
                    case when order_id is not null then {PurchaseOrderStore.State} end as order_state,
                    coalesce(projected.back_orders, 0) as back_orders, runs_out_on, order_by, units_lost, bridges_until,
+                   expected_demand, expected_returns, order_on, revised_on,
                    case when state = 'open' then {RevenueAtRisk} end as revenue_at_risk,
                    case when state = 'open' then {NetRevenueAtRisk} end as net_revenue_at_risk
             from reorder_proposals

@@ -1,4 +1,6 @@
+using Ecom.Algorithms.Inventory;
 using Ecom.Contracts.Forecasts;
+using Ecom.Forecasting.Api;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -13,6 +15,11 @@ internal static class ProposalWriter
         service_level, days_to_last, lasts_until, last_day
         """;
 
+    private const string Projected = """
+        back_orders, runs_out_on, order_by, units_lost, bridges_until, expected_demand, expected_returns, order_on,
+        revised_on
+        """;
+
     // A proposal that was withdrawn earlier on the same day is reopened.
     private const string Save = $"""
         with saved as (
@@ -25,13 +32,12 @@ internal static class ProposalWriter
             where stored.state in ('open', 'no_longer_due')
             returning proposal_id
         )
-        insert into proposal_projections (proposal_id, back_orders, runs_out_on, order_by, units_lost, bridges_until)
-        select proposal_id, back_orders, runs_out_on, order_by, units_lost, bridges_until
+        insert into proposal_projections (proposal_id, {Projected})
+        select proposal_id, {Projected}
         from jsonb_populate_recordset(null::proposal_projections, @rows::jsonb)
         join saved using (proposal_id)
         on conflict (proposal_id) do update
-        set back_orders = excluded.back_orders, runs_out_on = excluded.runs_out_on, order_by = excluded.order_by,
-            units_lost = excluded.units_lost, bridges_until = excluded.bridges_until
+        set ({Projected}) = (select {Projected} from (select excluded.*) as sent)
         """;
 
     /// <summary>
@@ -69,6 +75,10 @@ internal static class ProposalWriter
             one.OrderBy,
             one.UnitsLost,
             one.BridgesUntil,
+            one.ExpectedDemand,
+            one.ExpectedReturns,
+            one.OrderOn,
+            one.RevisedOn,
         }));
         await connection.ExecuteAsync(Save, new { rows, now }, cancellation);
         var changed = await connection.QueryAsync<ReorderProposal>(
@@ -103,7 +113,7 @@ internal static class ProposalWriter
                 review?.Product.Stock,
                 UnderWay = review?.Product.OnOrder,
                 review?.Product.IsStocked,
-                DueAt = review is { Order.Levels.OrderUpTo: > 0 }
+                DueAt = review is { Order.Levels.OrderUpTo: > 0 } or { YearDemand: >= StockPath.MinUnits }
                     ? ReorderReason.DueAt(review.Order.Levels.ReorderPoint, review.Order.Levels.OrderUpTo)
                     : (int?)null,
             });

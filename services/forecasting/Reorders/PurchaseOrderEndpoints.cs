@@ -6,6 +6,7 @@ using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Shops;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -109,6 +110,8 @@ internal static class PurchaseOrderEndpoints
         ManualOrderRequest order,
         PurchaseOrderStore orders,
         SupplierStore suppliers,
+        SupplyStore supplies,
+        Shop shop,
         IOptions<ForecastingOptions> options,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -122,8 +125,14 @@ internal static class PurchaseOrderEndpoints
             return problem;
         }
 
-        var placed = await orders.PlaceAsync(
-            order, user.Identity?.Name ?? "unknown", options.Value.LeadTimeDays, cancellation);
+        var terms = await supplies.FindAsync(order.ProductId, cancellation);
+        var days = terms?.LeadTimeDays ?? options.Value.LeadTimeDays;
+        if ((order.Supplier ?? terms?.Supplier) is { } id && await suppliers.FindAsync(id, cancellation) is { } source)
+        {
+            days = source.GetCalendar(shop.GetDay(clock.GetUtcNow())).GetArrival(0, days);
+        }
+
+        var placed = await orders.PlaceAsync(order, user.Identity?.Name ?? "unknown", days, cancellation);
         return placed is null
             ? Invalid.Field("productId", $"Neither catalogue nor sales know the product \"{order.ProductId}\".")
             : TypedResults.Created($"/v1/purchase-orders/{placed.OrderId}", placed);

@@ -69,6 +69,15 @@ internal sealed record ReorderProposal
     /// <summary>The day of an open order that arrives too late to prevent a shortage, or null.</summary>
     public DateOnly? BridgesUntil { get; init; }
 
+    /// <summary>The units expected to sell until the delivery after this one, or until the last day of sale.</summary>
+    public int? ExpectedDemand { get; init; }
+
+    /// <summary>The returned units on which that period relies.</summary>
+    public int? ExpectedReturns { get; init; }
+
+    /// <summary>The first day on which the supplier takes the order.</summary>
+    public DateOnly? OrderOn { get; init; }
+
     /// <summary>The units kept in reserve against uncertain demand and late deliveries.</summary>
     public required double SafetyStock { get; init; }
 
@@ -78,7 +87,7 @@ internal sealed record ReorderProposal
     /// <summary>The stock level, in units, that an order restores.</summary>
     public required double OrderUpTo { get; init; }
 
-    /// <summary>The number of days from an order to its arrival.</summary>
+    /// <summary>The number of days from an order to its arrival, including any wait for the supplier.</summary>
     public required int LeadTimeDays { get; init; }
 
     /// <summary>The target probability, from 0 to 1, that the stock lasts until the next delivery.</summary>
@@ -124,6 +133,9 @@ internal sealed record ReorderProposal
     /// <summary>The number of days until an order placed at the next stock review would arrive.</summary>
     [JsonIgnore]
     public int? DaysToLast { get; init; }
+
+    [JsonIgnore]
+    public DateOnly? RevisedOn { get; init; }
 
     /// <summary>Stock when it was withdrawn; null if that was unknown.</summary>
     [JsonIgnore]

@@ -17,16 +17,20 @@ internal static class ReorderReason
 
     private static string Due(ReorderProposal proposal)
     {
-        var expected = Round(proposal.ReorderPoint - proposal.SafetyStock);
+        var expected = proposal.ExpectedDemand ?? Round(proposal.ReorderPoint - proposal.SafetyStock);
         var safety = Round(proposal.SafetyStock);
         var position = Position(proposal.Stock, proposal.UnderWay);
         var owed = proposal.BackOrders > 0 ? $", {Count(proposal.BackOrders)} owed to customers" : "";
         return $"{char.ToUpperInvariant(position[0])}{position[1..]}{owed}; "
             + $"{Count(expected)} expected to sell {Until(proposal)}"
+            + (proposal.ExpectedReturns is { } back and > 0 ? $", {Count(back)} to come back as returns" : "")
             + (safety > 0 ? $", and {Count(safety)} kept as safety stock." : ".")
             + RunsOut(proposal)
             + (proposal.BridgesUntil is { } day ? $" The delivery on {Day(day, proposal)} comes too late." : "")
-            + (proposal.LastDay is null ? Lasts(proposal) : "")
+            + Lasts(proposal)
+            + (proposal.OrderOn is { } next && next > proposal.RevisedOn
+                ? $" The supplier next takes orders on {Day(next, proposal)}."
+                : "")
             + proposal.Late switch
             {
                 0 => "",
@@ -40,8 +44,9 @@ internal static class ReorderReason
         { RunsOutOn: { } day, UnitsLost: { } lost and > 0 } =>
             $" Stock is short from {Day(day, proposal)}, and the {Count(lost)} that would sell before an order "
                 + $"can arrive {(lost == 1 ? "is" : "are")} not ordered.",
-        { RunsOutOn: { } day, OrderBy: { } last } =>
-            $" Stock is short from {Day(day, proposal)}; the last day to order is {Day(last, proposal)}.",
+        { RunsOutOn: { } day, OrderBy: { } last } when last <= day =>
+            $" Stock is short from {Day(day, proposal)}; the last day to order "
+                + $"{(last < proposal.RevisedOn ? "was" : "is")} {Day(last, proposal)}.",
         _ => "",
     };
 
@@ -53,15 +58,22 @@ internal static class ReorderReason
         { DaysToLast: var days } => $"in the {days} days until the next delivery",
     };
 
-    private static string Lasts(ReorderProposal proposal) => proposal.LastsUntil is not { } last ? ""
-        : $" {Count(proposal.Quantity)} more {(proposal.Quantity == 1 ? "lasts" : "last")} until "
-            + $"{Day(last, proposal)}{MinimumNote(proposal)}.";
+    private static string Lasts(ReorderProposal proposal)
+    {
+        if (proposal is not { LastDay: null, LastsUntil: { } last })
+        {
+            return MinimumNote(proposal) is { } alone ? $" {alone}." : "";
+        }
+
+        return (proposal.BridgesUntil <= last ? " With it, " : " ")
+            + $"{Count(proposal.Quantity)} more {(proposal.Quantity == 1 ? "lasts" : "last")} until "
+            + Day(last, proposal) + (MinimumNote(proposal) is { } note ? $"; {note}." : ".");
+    }
 
     // A supplier's minimum or pack size can far exceed the units needed.
-    private static string MinimumNote(ReorderProposal proposal) =>
-        proposal.Needed < proposal.Quantity
-            ? $"; {Count(proposal.Needed.Value)} would do, but the supplier sells no fewer"
-            : "";
+    private static string? MinimumNote(ReorderProposal proposal) => proposal.Needed < proposal.Quantity
+        ? $"{Count(proposal.Needed.Value)} would do, but the supplier sells no fewer"
+        : null;
 
     private static string Withdrawn(ReorderProposal proposal) => "No longer due: " + proposal switch
     {
@@ -69,9 +81,10 @@ internal static class ReorderReason
         { WithdrawnOnSale: false } => "it is no longer sold.",
         { WithdrawnStock: null } => "the stock is no longer known.",
         { WithdrawnDueAt: null } => "it is no longer expected to sell.",
+        { WithdrawnDueAt: < 0 } => "the coming weeks need no new stock.",
         { WithdrawnStock: { } stock, WithdrawnUnderWay: var onOrder, WithdrawnDueAt: { } dueAt }
             when (long)stock + (onOrder ?? 0) <= dueAt =>
-            "an order would come too late, or one was already placed.",
+            "an order would come too late, one was already placed, or it is in a markdown.",
         { WithdrawnStock: { } stock, WithdrawnUnderWay: var onOrder, WithdrawnDueAt: { } dueAt } =>
             $"{Position(stock, onOrder ?? 0, proposal)}; an order is due when "
                 + $"{Count(dueAt)} {(dueAt == 1 ? "is" : "are")} left{Before(dueAt, DueAt(proposal))}.",

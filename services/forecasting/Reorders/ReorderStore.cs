@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Ecom.Forecasting.Api;
 using Ecom.Messaging;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
@@ -34,7 +35,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, Pro
 
     private const string Summary = """
         product_id, state, under_way, late_units, expected_per_day, days_of_cover, runs_out_on, order_by, excess_units,
-        unit_cost, revenue_at_risk, net_revenue_at_risk, year_revenue
+        unit_cost, revenue_at_risk, net_revenue_at_risk, year_revenue, net_per_day
         """;
 
     // The minute keeps a summary valid if midnight is ambiguous or the database has other time zone rules.
@@ -130,6 +131,7 @@ internal sealed class ReorderStore(NpgsqlDataSource database, Outbox outbox, Pro
         UnderWay = review.Product.OnOrder,
         review.Product.LateUnits,
         review.ExpectedPerDay,
+        review.NetPerDay,
         review.DaysOfCover,
         review.RunsOutOn,
         review.OrderBy,

@@ -17,6 +17,7 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
         with ranked as (
             select product_id, state, under_way, late_units, expected_per_day, days_of_cover, runs_out_on, order_by,
                    excess_units, unit_cost as unit_value, revenue_at_risk,
+                   coalesce(net_per_day, expected_per_day) as net_per_day,
                    coalesce(net_revenue_at_risk, revenue_at_risk) as net_revenue_at_risk,
                    (sum(year_revenue) over (order by year_revenue desc, product_id) - year_revenue)
                        / nullif(sum(year_revenue) over (), 0) as share_before
@@ -154,6 +155,9 @@ internal sealed record StockHealth
 
     /// <summary>The expected demand in units per day.</summary>
     public required double ExpectedPerDay { get; init; }
+
+    /// <summary>The daily demand less the units of it that come back and can be sold again.</summary>
+    public double NetPerDay { get; init; }
 
     /// <summary>The days that the stock lasts at that demand; null without demand or out of season.</summary>
     public double? DaysOfCover { get; init; }

@@ -18,7 +18,7 @@ internal sealed class StockReview(ProductStock product)
 
     /// <summary>The stock without new orders, until a year after one could arrive.</summary>
     public StockPath Path { get; } =
-        product.Projection.Project(ProductStock.YearDays + product.Projection.Policy.LeadTime);
+        product.Projection.Project(ProductStock.YearDays + product.Projection.GetArrival(0));
 
     public bool IsDue => product.Stock is not null && Order.Quantity > 0;
 
@@ -39,20 +39,23 @@ internal sealed class StockReview(ProductStock product)
 
     public double ExpectedPerDay => GetDemand(MonthDays) / MonthDays;
 
-    public double? DaysOfCover => ExpectedPerDay > 0 && !IsDormant ? product.Stock / ExpectedPerDay : null;
+    public double NetPerDay => ExpectedPerDay * (1 - _projection.Returns.Share);
+
+    public double? DaysOfCover => NetPerDay > 0 && !IsDormant ? product.Stock / NetPerDay : null;
 
     public double YearDemand => GetDemand(ProductStock.YearDays);
 
-    /// <summary>The units beyond both the demand of 90 days and the order-up-to level.</summary>
-    public int ExcessUnits =>
-        (int)Math.Round(Math.Max(0, _projection.Stock - Math.Max(Order.Levels.OrderUpTo, GetDemand(OverstockDays))));
+    /// <summary>The units beyond both the net demand of 90 days and the order-up-to level.</summary>
+    public int ExcessUnits => (int)Math.Round(
+        Math.Max(0, _projection.Stock - Math.Max(Order.Levels.OrderUpTo, _projection.GetNeed(OverstockDays))));
 
     /// <summary>The revenue that is lost without a new order, in the days that it covers and at least 28.</summary>
     public long? RevenueAtRisk
     {
         get
         {
-            var days = Math.Max(MonthDays, _projection.Policy.ProtectionPeriods + _projection.Policy.CoverPeriods);
+            var policy = _projection.GetPolicy(0);
+            var days = Math.Max(MonthDays, policy.ProtectionPeriods + policy.CoverPeriods);
             var units = !product.IsCleared && State is "low" or "out_of_stock" ? Path.Lost.Take(days).Sum() : 0;
             return product.Price is { } price ? long.CreateSaturating(Math.Round(units * price)) : null;
         }
@@ -64,15 +67,17 @@ internal sealed class StockReview(ProductStock product)
 
     // A late order counts, but a product that depends on it needs attention. A markdown is meant to sell out.
     private bool IsShort => !product.IsCleared
-        && (product.LateUnits > 0 ? ProjectWithoutLateOrders() : Path).UnavoidableLoss >= StockPath.MinUnits;
+        && (product.LateUnits > 0 ? ProjectWithoutLateOrders() : Path).Lost
+            .Take(_projection.CanReplenish ? Order.ArrivalDay : int.MaxValue).Sum() >= StockPath.MinUnits;
 
     /// <summary>Returns the open proposal for the order that is due.</summary>
     public ReorderProposal ToProposal(Guid proposalId, DateTimeOffset now)
     {
-        var (policy, end) = (_projection.Policy, _projection.EndDay);
+        var (policy, end) = (_projection.GetPolicy(0), _projection.EndDay);
         var supplied = _projection.WithOrder(Order.Quantity).Project(Math.Max(1, end));
         var lasts = supplied.FindShortage(Order.ArrivalDay)
             ?? end + (_projection.SaleDays is null ? (int)Math.Min(ToDays(supplied.Stock[^1]), MaxLastingDays) : 0);
+        var neededBy = RunsOutOn ?? product.ToDate(end - 1);
         return new ReorderProposal
         {
             ProposalId = proposalId,
@@ -89,13 +94,19 @@ internal sealed class StockReview(ProductStock product)
             LeadTimeDays = policy.LeadTime,
             ServiceLevel = policy.ServiceLevel,
             DaysToLast = policy.LeadTime + policy.ReviewPeriod,
-            LastsUntil = YearDemand < StockPath.MinUnits ? null : product.ToDate(lasts - 1),
+            ExpectedDemand = Round(Order.Demand),
+            ExpectedReturns = Round(Order.Returns),
+            RevisedOn = product.Today,
+            OrderOn = product.ToDate(Order.Day),
+            LastsUntil = YearDemand < StockPath.MinUnits || lasts <= Order.ArrivalDay
+                ? null
+                : product.ToDate(lasts - 1),
             LastDay = Order.IsLast ? product.ToDate(end - 1) : null,
             RunsOutOn = RunsOutOn,
             OrderBy = OrderBy,
-            UnitsLost = int.CreateSaturating(Math.Round(Path.UnavoidableLoss)),
+            UnitsLost = Round(Path.UnavoidableLoss),
             BridgesUntil = product.Deliveries
-                .FirstOrDefault(one => one.ExpectedOn > product.ToDate(Order.ArrivalDay) && one.ExpectedOn > RunsOutOn)
+                .FirstOrDefault(one => one.ExpectedOn > product.ToDate(Order.ArrivalDay) && one.ExpectedOn > neededBy)
                 ?.ExpectedOn,
             State = "open",
             ProposedAt = now,
@@ -108,7 +119,11 @@ internal sealed class StockReview(ProductStock product)
         return (_projection with { Deliveries = [.. punctual] }).Project(Path.Lost.Length);
     }
 
-    private double ToDays(double units) => YearDemand > 0 ? Math.Max(0, units) * ProductStock.YearDays / YearDemand : 0;
+    private static int Round(double units) => int.CreateSaturating(Math.Round(units, MidpointRounding.AwayFromZero));
+
+    private double ToDays(double units) => YearDemand > 0
+        ? Math.Max(0, units) * ProductStock.YearDays / (YearDemand * (1 - _projection.Returns.Share))
+        : 0;
 
     private double GetDemand(int days) => _projection.Outlook.Sum(0, Math.Min(days, _projection.EndDay));
 }

@@ -13,9 +13,10 @@ internal sealed class SalesStore
     // An order of more than ten times the product's 80th-percentile order size is excluded as an outlier, because it
     // does not predict the coming weeks. If such orders are frequent, they raise the percentile. With fewer than five
     // orders, the usual size is their median or the shop's 80th percentile, whichever is larger.
-    private const string OutlierFactor = "10";
-    private const string UsualShare = "0.8";
-    private const string MinOrders = "5";
+    public const string OutlierFactor = "10";
+    public const string UsualShare = "0.8";
+    public const string MinOrders = "5";
+
     private const string MaxListed = "10";
     private const string CompleteDays = "filter (where day <= @Origin)";
 

@@ -49,6 +49,8 @@ internal sealed class PlanColumns(string[] required, string[] optional)
         ["supplierPrice"] = "Vendor price",
         ["address"] = "Supplier address|Vendor address|Adresse|Anschrift",
         ["minimumOrderValue"] = "MOV|Min order value|Minimum value|Minimum spend|Mindestbestellwert",
+        ["orderDays"] = "Order day|Ordering days|Order weekdays",
+        ["closedPeriods"] = "Closed period|Closures|Betriebsferien",
         ["kind"] = "Type|Event type",
         ["factor"] = "Multiplier",
         ["reason"] = "Comment|Comments|Note|Notes|Grund",

@@ -53,6 +53,15 @@ internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, PlanFormat
     public string[]? Items(string column) => Text(column)?.Split(
         _itemSeparators, StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
 
+    /// <summary>Returns the ends of each range in a list such as "Mon to Wed; Fri".</summary>
+    public IEnumerable<(string First, string Last)> Ranges(string column) =>
+        from item in Value(column) is null ? [] : Items(column)!
+        let ends = RangeSign().Split(item, 2)
+        select (ends[0].Trim(), ends[^1].Trim());
+
+    /// <summary>Parses a part of a field as a day.</summary>
+    public DateOnly Day(string column, string part) => formats.ReadDay(column, part);
+
     public DateOnly RequiredDay(string column) => Day(column) ?? throw CreateMissingError(column);
 
     /// <returns>Null if the field is empty.</returns>
@@ -163,6 +172,9 @@ internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, PlanFormat
 
     [GeneratedRegex(@"(?<=\d) ?(?:pcs?|pieces?|units?|ea|stk|stück)\.?$", RegexOptions.IgnoreCase)]
     private static partial Regex CountUnit();
+
+    [GeneratedRegex(@"\s(?:to|until|bis|-)\s|–|\.\.|(?<=\p{L})-(?=\p{L})|(?<=[./]\d{4})-", RegexOptions.IgnoreCase)]
+    private static partial Regex RangeSign();
 }
 
 /// <summary>Thrown when a field of a line cannot be parsed.</summary>

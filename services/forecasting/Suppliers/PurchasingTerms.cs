@@ -8,7 +8,7 @@ namespace Ecom.Forecasting.Suppliers;
 /// </summary>
 internal static class PurchasingTerms
 {
-    /// <summary>Keeps a supplier's omitted address, currency and minimum. A kept minimum is converted.</summary>
+    /// <summary>Keeps an omitted address, calendar, currency and minimum. A kept minimum is converted.</summary>
     /// <returns>The supplier to save, and its validation errors by field.</returns>
     public static (Supplier Supplier, Dictionary<string, string[]> Problems) Complete(
         Supplier sent, Supplier? before, Shop shop)
@@ -24,6 +24,8 @@ internal static class PurchasingTerms
             Address = SupplyTerms.Replace(before?.Address, sent.Address),
             Currency = currency,
             MinimumOrderValue = minimum > 0 ? minimum : null,
+            OrderDays = [.. (sent.OrderDays ?? before?.OrderDays ?? []).Select(SupplierCalendar.ToWeekday).Distinct()],
+            ClosedPeriods = sent.ClosedPeriods ?? before?.ClosedPeriods ?? [],
         };
         var checks = new SupplyTerms();
         checks.Check(

@@ -68,6 +68,8 @@ internal static class SupplierEndpoints
             Address = sent.Address,
             Currency = sent.Currency,
             MinimumOrderValue = sent.MinimumOrderValue,
+            OrderDays = sent.OrderDays,
+            ClosedPeriods = sent.ClosedPeriods,
             UpdatedAt = clock.GetUtcNow(),
             UpdatedBy = user.Identity?.Name ?? "unknown",
         };
@@ -139,4 +141,10 @@ internal sealed record SupplierRequest
 
     /// <summary>The minimum order value in minor units of that currency. Null keeps it, and 0 removes it.</summary>
     public long? MinimumOrderValue { get; init; }
+
+    /// <summary>The weekdays on which it takes orders, such as monday. Null keeps them, and [] means all.</summary>
+    public string[]? OrderDays { get; init; }
+
+    /// <summary>Its holidays, which do not count as lead time. Null keeps them, and [] removes them.</summary>
+    public IReadOnlyList<ClosedPeriod>? ClosedPeriods { get; init; }
 }

@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Algorithms.Inventory;
 using Ecom.Forecasting.Api;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -8,6 +9,26 @@ namespace Ecom.Forecasting.Suppliers;
 /// <summary>Stores suppliers in the table <c>suppliers</c>.</summary>
 internal sealed class SupplierStore(NpgsqlDataSource database)
 {
+    static SupplierStore() => SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyList<ClosedPeriod>>());
+
+    /// <summary>Returns the calendars of products' suppliers by product ID, where they have one.</summary>
+    public static async Task<Dictionary<string, OrderCalendar>> ReadCalendarsAsync(
+        NpgsqlConnection connection, List<ProductSupply> products, DateOnly today, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select supplier_id, order_days, closed_periods from supplier_details
+            where supplier_id = any(@ids) and (order_days is not null or closed_periods is not null)
+            """;
+
+        string[] ids = [.. products.Select(product => product.Supplier).OfType<string>().Distinct()];
+        var calendars =
+            from supplier in await connection.QueryAsync<Supplier>(Sql, new { ids }, cancellation)
+            let calendar = supplier.GetCalendar(today)
+            join product in products on supplier.SupplierId equals product.Supplier
+            select (product.ProductId, calendar);
+        return calendars.ToDictionary();
+    }
+
     /// <summary>Suppliers by id, with how long their deliveries took.</summary>
     /// <param name="supplierId">The supplier to return, or null for all.</param>
     /// <param name="skip">The number of rows to skip.</param>
@@ -18,7 +39,8 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
     {
         const string Sql = """
             select suppliers.*, address, currency, minimum_order_value, products, open_orders, delivery_days,
-                   delivery_deviation
+                   delivery_deviation, coalesce(order_days, '{}') as order_days,
+                   coalesce(closed_periods, '[]') as closed_periods
             from (
                 select * from suppliers
                 where @supplierId is null or supplier_id = @supplierId
@@ -60,11 +82,14 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
                 pack_size = excluded.pack_size, order_cost = excluded.order_cost,
                 updated_at = excluded.updated_at, updated_by = excluded.updated_by;
 
-            insert into supplier_details (supplier_id, address, currency, minimum_order_value)
-            values (@SupplierId, @Address, @Currency, @MinimumOrderValue)
+            insert into supplier_details (supplier_id, address, currency, minimum_order_value, order_days,
+                closed_periods)
+            values (@SupplierId, @Address, @Currency, @MinimumOrderValue, nullif(@OrderDays, '{}'::text[]),
+                nullif(@ClosedPeriods::jsonb, '[]'))
             on conflict (supplier_id) do update
             set address = excluded.address, currency = excluded.currency,
-                minimum_order_value = excluded.minimum_order_value
+                minimum_order_value = excluded.minimum_order_value, order_days = excluded.order_days,
+                closed_periods = excluded.closed_periods
             """;
 
         await GetRow(supplier.SupplierId).ChangeAsync(database, Sql, supplier, cancellation);
@@ -96,7 +121,7 @@ internal sealed class SupplierStore(NpgsqlDataSource database)
     private static AuditedRow GetRow(string supplierId) => new(
         $"supplier:{supplierId}",
         """
-        select suppliers.*, address, currency, minimum_order_value as minimum_in_minor_units
+        select suppliers.*, address, currency, minimum_order_value as minimum_in_minor_units, order_days, closed_periods
         from suppliers left join supplier_details using (supplier_id) where supplier_id = @supplierId
         """,
         "suppliers");
@@ -156,4 +181,10 @@ internal sealed record Supplier
 
     /// <summary>The minimum value of an order, in minor units of the supplier's currency.</summary>
     public long? MinimumOrderValue { get; init; }
+
+    /// <summary>The weekdays on which it takes orders, such as monday. An empty list means all.</summary>
+    public string[]? OrderDays { get; init; }
+
+    /// <summary>Its holidays, which do not count as lead time.</summary>
+    public IReadOnlyList<ClosedPeriod>? ClosedPeriods { get; init; }
 }

@@ -31,6 +31,7 @@ internal static class SupplyRules
         terms.CheckQuantities(sent.MinimumQuantity, sent.PackSize);
         terms.CheckDays(sent.LeadTimeDays, sent.LeadTimeDeviation, coverDays: null);
         terms.Check(sent.OrderCost is not < 0, "orderCost", "At least 0.");
+        SupplierCalendar.Check(terms, sent);
         return terms.Problems;
     }
 

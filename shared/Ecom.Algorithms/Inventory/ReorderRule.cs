@@ -1,3 +1,5 @@
+using Ecom.Algorithms.Numerics;
+
 namespace Ecom.Algorithms.Inventory;
 
 /// <summary>Decides whether an order is due, from the stock that is expected when it would arrive.</summary>
@@ -5,8 +7,7 @@ namespace Ecom.Algorithms.Inventory;
 /// This is the (R, s, S) policy as long as no demand is lost and all open orders arrive within the lead time.
 /// </remarks>
 /// <param name="product">The demand and the terms.</param>
-/// <param name="arrivals">The units that arrive on each day.</param>
-internal sealed class ReorderRule(StockProjection product, double[] arrivals)
+internal sealed class ReorderRule(StockProjection product)
 {
     /// <summary>The rounding error of a sum of forecasts, in units.</summary>
     public const double Tolerance = 1e-3;
@@ -14,79 +15,79 @@ internal sealed class ReorderRule(StockProjection product, double[] arrivals)
     // Nothing is stocked for a product that is not expected to sell within this many days.
     private const int IdleDays = 120;
 
-    private readonly float[] _demand = product.Outlook.Units;
     private readonly StockPolicyOptions _policy = product.Policy;
     private readonly int _endDay = product.EndDay;
-
-    /// <summary>Applies a day's deliveries and demand to the net stock, and returns the demand that is lost.</summary>
-    public double Advance(int day, ref double net)
-    {
-        net += arrivals[day];
-        var demand = day < _endDay ? _demand[day] : 0.0;
-        var sold = net >= demand ? demand : Math.Max(0, net);
-        net -= sold;
-        return demand - sold;
-    }
+    private readonly double _deviations = NormalDistribution.Quantile(product.Policy.ServiceLevel);
 
     /// <param name="day">The day of the review.</param>
-    /// <param name="net">The stock less back-orders, before that day's deliveries.</param>
-    public PlannedOrder Apply(int day, double net)
+    /// <param name="stock">The stock before that day's deliveries.</param>
+    public PlannedOrder Apply(int day, Shelf stock)
     {
-        var arrival = day + _policy.LeadTime;
-        var cycle = _policy.ReviewPeriod + _policy.CoverPeriods;
-        var isLast = _policy.LastPeriod is not null || product.SaleDays <= arrival + cycle;
-        var policy = isLast ? _policy with { LastPeriod = _endDay, CoverPeriods = 0 } : _policy;
-        var levels = StockTargets.Compute(product.Outlook, policy, day);
-        var none = new PlannedOrder(day, arrival, levels) { IsLast = isLast };
+        var policy = product.GetPolicy(day);
+        var arrival = day + policy.LeadTime;
+        var cycle = policy.ReviewPeriod + policy.CoverPeriods;
+        var isLast = policy.LastPeriod is not null || product.SaleDays <= arrival + cycle;
+        var gross = StockTargets.Compute(
+            product.Outlook, isLast ? policy with { LastPeriod = _endDay, CoverPeriods = 0 } : policy, day);
+        var (shelf, earlyReturns) = (stock.Copy(), 0.0);
         for (var before = day; before < arrival; before++)
         {
-            Advance(before, ref net);
+            shelf.Advance(before);
+            earlyReturns += shelf.Returns[before];
         }
 
-        var review = Sum(arrival, isLast ? _endDay : arrival + _policy.ReviewPeriod);
-        if (!product.CanOrder || net > levels.SafetyStock + review + Tolerance)
+        // Before a season or a launch, the cover counts from the first sale.
+        var isDormant = !isLast && gross.ReorderPoint < StockPath.MinUnits;
+        var start = isDormant ? FindFirstSale(arrival, cycle) : arrival;
+        var (next, end) = isLast ? (_endDay, _endDay) : (arrival + policy.ReviewPeriod, start + cycle);
+        var (untilNext, untilEnd) = (shelf.GetNeed(arrival, next), shelf.GetNeed(arrival, end));
+        var untilArrival = Sum(day, arrival) - earlyReturns;
+        var safety = AllowForReturns(gross.SafetyStock, shelf, day, next);
+        var none = new PlannedOrder(product.Calendar.GetOrderDay(day), arrival, GetLevels())
+        {
+            IsLast = isLast,
+            Demand = Sum(day, next),
+            Returns = earlyReturns + Sum(arrival, next) - untilNext,
+        };
+        if (!product.CanOrder || shelf.Net > safety + untilNext + Tolerance)
         {
             return none;
         }
 
-        // Before a season or a launch, the cover counts from the first sale.
-        var isDormant = !isLast && levels.ReorderPoint < StockPath.MinUnits;
-        var start = isDormant ? FindFirstSale(arrival, cycle) : arrival;
-        var end = isLast ? _endDay : start + cycle;
-
         // A peak that is over when the order arrives needs no safety stock.
-        var safety = isDormant
-            ? GetSafetyStock(start, end)
-            : Math.Min(levels.SafetyStock, GetSafetyStock(arrival, end + _policy.LeadTime));
-        var target = safety + Sum(arrival, end);
-        var needed = Math.Min(target, Sum(arrival, end + IdleDays)) < StockPath.MinUnits
-            ? RoundUp(-net - arrivals.Skip(arrival).Sum())
-            : GetNeeded(net, arrival, end, new StockPolicy(safety, safety + review, target));
-        var untilArrival = Sum(day, arrival);
+        safety = isDormant
+            ? GetSafetyStock(shelf, start, end)
+            : Math.Min(safety, GetSafetyStock(shelf, arrival, end + policy.LeadTime));
+        var needed = Math.Min(safety + untilEnd, Sum(arrival, end + IdleDays)) < StockPath.MinUnits
+            ? RoundUp(-shelf.Net - shelf.Arrivals.Skip(arrival).Sum())
+            : GetNeeded(shelf, arrival, end, new StockPolicy(safety, safety + untilNext, safety + untilEnd));
         var packs = Math.Ceiling(Math.Max(needed, product.MinQuantity) / product.PackSize);
         return needed <= 0 ? none : none with
         {
-            Levels = new StockPolicy(safety, untilArrival + review + safety, untilArrival + target),
+            Levels = GetLevels(),
             Needed = int.CreateSaturating(needed),
             Quantity = int.CreateSaturating(packs * product.PackSize),
         };
+
+        StockPolicy GetLevels() => new(safety, GetLevel(untilNext), GetLevel(untilEnd));
+
+        double GetLevel(double afterArrival) => Math.Max(0, Math.Round(untilArrival + afterArrival + safety, 6));
     }
 
     // The stock and the levels are those on the day of arrival. An open order counts if it arrives within the cover or
     // before a sale is lost. The gap is the largest shortage before such an order arrives.
-    private double GetNeeded(double net, int arrival, int end, StockPolicy levels)
+    private double GetNeeded(Shelf shelf, int arrival, int end, StockPolicy levels)
     {
-        var (position, left, demand, lost, gap) = (net, net, 0.0, 0.0, 0.0);
+        var (position, left, lost, gap) = (shelf.Net, shelf.Copy(), 0.0, 0.0);
         for (var day = arrival; day < _endDay && (day < end || lost < 1); day++)
         {
-            if (arrivals[day] > 0 && lost >= 1)
+            if (shelf.Arrivals[day] > 0 && lost >= 1)
             {
-                gap = Math.Max(gap, demand - position);
+                gap = Math.Max(gap, shelf.GetNeed(arrival, day) - position);
             }
 
-            position += arrivals[day];
-            demand += _demand[day];
-            lost += Advance(day, ref left);
+            position += shelf.Arrivals[day];
+            lost += left.Advance(day);
         }
 
         if (gap == 0 && position > levels.ReorderPoint + Tolerance)
@@ -103,11 +104,22 @@ internal sealed class ReorderRule(StockProjection product, double[] arrivals)
     private int FindFirstSale(int first, int days) =>
         Enumerable.Range(first, days).FirstOrDefault(day => Sum(first, day + 1) >= StockPath.MinUnits, first);
 
-    private double GetSafetyStock(int first, int end)
+    private double GetSafetyStock(Shelf shelf, int first, int end)
     {
         var days = Math.Min(end, _endDay) - first;
         var policy = _policy with { LeadTime = days - 1, ReviewPeriod = 1, LastPeriod = null };
-        return days > 0 ? StockTargets.Compute(product.Outlook, policy, first).SafetyStock : 0;
+        return days > 0
+            ? AllowForReturns(StockTargets.Compute(product.Outlook, policy, first).SafetyStock, shelf, first, end)
+            : 0;
+    }
+
+    private double AllowForReturns(double safety, Shelf shelf, int first, int end)
+    {
+        var counted = product.Returns.Shares is [] ? 0 : Sum(first, end) - shelf.GetNeed(first, end);
+        return counted > Tolerance
+            ? product.Returns.GetSafetyStock(
+                safety, product.Outlook, (first, Math.Min(end, _endDay)), counted, _deviations)
+            : safety;
     }
 
     private double Sum(int first, int end) => product.Outlook.Sum(first, Math.Min(end, _endDay) - first);

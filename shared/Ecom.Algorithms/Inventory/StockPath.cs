@@ -1,11 +1,13 @@
 namespace Ecom.Algorithms.Inventory;
 
 /// <summary>A product's expected stock on each day from today.</summary>
+/// <param name="Product">The projected product.</param>
 /// <param name="Stock">The units at the end of each day. They are negative while back-orders wait.</param>
 /// <param name="Lost">The demand of each day that finds no stock.</param>
+/// <param name="Returned">The units that come back into stock on each day.</param>
 /// <param name="Orders">The new orders that the path includes.</param>
-/// <param name="LeadTime">The days that a new order takes, or null if none can arrive before the sale ends.</param>
-public sealed record StockPath(double[] Stock, double[] Lost, IReadOnlyList<PlannedOrder> Orders, int? LeadTime)
+public sealed record StockPath(
+    StockProjection Product, double[] Stock, double[] Lost, double[] Returned, IReadOnlyList<PlannedOrder> Orders)
 {
     /// <summary>The smallest demand that matters: it rounds to one unit.</summary>
     public const double MinUnits = 0.5;
@@ -19,12 +21,14 @@ public sealed record StockPath(double[] Stock, double[] Lost, IReadOnlyList<Plan
     /// The last day on which an order arrives before the stock runs out. It is negative if that day has passed, and
     /// null if no order is needed or possible. A shortage that ends before an order could arrive is skipped.
     /// </summary>
-    public int? LastOrderDay => LeadTime is { } lead && FindShortage(lead) is { } next
-        ? (Stock[lead] <= 0 && next < lead + ShortageDays ? RunsOutDay : next) - lead
+    public int? LastOrderDay => FindShortage(Arrival) is { } next
+        ? Product.GetLastOrderDay(IsSoldOut(Arrival) && next < Arrival + ShortageDays ? RunsOutDay : next)
         : null;
 
-    /// <summary>The lost demand that no new order can prevent.</summary>
-    public double UnavoidableLoss => Lost.Take(LeadTime ?? Lost.Length).Sum();
+    /// <summary>The demand that a shortage loses before an order of today could arrive.</summary>
+    public double UnavoidableLoss => Lost.Take(Arrival).Skip(RunsOutDay ?? Arrival).Sum();
+
+    private int Arrival => Product.GetArrival(0);
 
     /// <summary>Returns the first day of a shortage, ignoring the trickle of demand outside a season.</summary>
     /// <remarks>A slow seller's demand is no trickle while it reaches half of its later mean.</remarks>
@@ -44,4 +48,6 @@ public sealed record StockPath(double[] Stock, double[] Lost, IReadOnlyList<Plan
 
         return null;
     }
+
+    private bool IsSoldOut(int day) => Stock[day] <= Returned[day] + ReorderRule.Tolerance;
 }

@@ -5,7 +5,7 @@ namespace Ecom.Algorithms.Inventory;
 /// <summary>Projects a product's stock day by day, and derives the orders that it needs.</summary>
 /// <remarks>
 /// Day 0 is today. A delivery arrives before the sales of its day and serves back-orders first. Demand that finds no
-/// stock is lost.
+/// stock is lost, and so brings no returns.
 /// </remarks>
 /// <param name="Outlook">The expected demand from today.</param>
 /// <param name="Policy">The policy. With a last period, the product is ordered only once.</param>
@@ -19,6 +19,12 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
 
     /// <summary>The open orders. Those with a negative day arrive today.</summary>
     public IReadOnlyList<StockDelivery> Deliveries { get; init; } = [];
+
+    /// <summary>The goods that customers send back.</summary>
+    public ReturnOutlook Returns { get; init; } = ReturnOutlook.None;
+
+    /// <summary>The supplier's order days and closed periods.</summary>
+    public OrderCalendar Calendar { get; init; } = OrderCalendar.Always;
 
     /// <summary>The units in a pack, at least 1.</summary>
     public int PackSize { get; init; } = 1;
@@ -40,10 +46,27 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
         Math.Clamp(Math.Min(SaleDays ?? int.MaxValue, Policy.LastPeriod ?? int.MaxValue), 0, Outlook.Units.Length);
 
     /// <summary>Whether an order that is placed today is allowed and arrives before the sale ends.</summary>
-    public bool CanReplenish => CanOrder && Policy.LeadTime < EndDay;
+    public bool CanReplenish => CanOrder && GetArrival(0) < EndDay;
 
-    /// <summary>Returns the order that is due today. Its quantity is 0 if none is.</summary>
-    public PlannedOrder GetOrder() => new ReorderRule(this, GetArrivals(1)).Apply(0, Stock - BackOrders);
+    /// <summary>Returns the day on which an order arrives.</summary>
+    public int GetArrival(int orderDay) => Calendar.GetArrival(orderDay, Policy.LeadTime);
+
+    /// <summary>Returns the last day whose order arrives by a deadline, or null if no order is possible.</summary>
+    public int? GetLastOrderDay(int? deadline) =>
+        CanReplenish && deadline is { } day ? Calendar.GetLastOrderDay(day, Policy.LeadTime) : null;
+
+    /// <summary>Returns a day's policy, whose lead time and review period include the waits for the supplier.</summary>
+    public StockPolicyOptions GetPolicy(int day)
+    {
+        var (arrival, next) = (GetArrival(day), GetArrival(Calendar.GetOrderDay(day) + Policy.ReviewPeriod));
+        return Policy with { LeadTime = arrival - day, ReviewPeriod = next - arrival };
+    }
+
+    /// <summary>Returns the stock that serves the first days with the help of returns.</summary>
+    public double GetNeed(int days) => new Shelf(this, 0).GetNeed(0, days);
+
+    /// <summary>Returns the order that is due on the supplier's next order day. Its quantity is 0 if none is.</summary>
+    public PlannedOrder GetOrder() => new ReorderRule(this).Apply(0, new Shelf(this, 0));
 
     /// <summary>Projects the stock with the open orders alone.</summary>
     public StockPath Project(int days) => Run(days, reorders: false);
@@ -53,39 +76,32 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
 
     /// <summary>Returns the projection with one more order, which is placed today.</summary>
     public StockProjection WithOrder(int quantity) =>
-        this with { Deliveries = [.. Deliveries, new StockDelivery(Policy.LeadTime, quantity)] };
+        this with { Deliveries = [.. Deliveries, new StockDelivery(GetArrival(0), quantity)] };
 
     private StockPath Run(int days, bool reorders)
     {
-        var arrivals = GetArrivals(days);
-        var rule = new ReorderRule(this, arrivals);
+        var (rule, shelf) = (new ReorderRule(this), new Shelf(this, days));
         var (stock, lost, orders) = (new double[days], new double[days], new List<PlannedOrder>());
-        var net = Stock - BackOrders;
+        var reviewDay = 0;
         for (var day = 0; day < days; day++)
         {
-            if (reorders && rule.Apply(day, net) is { Quantity: > 0 } order)
+            if (reorders && day == reviewDay)
             {
-                orders.Add(order);
-                arrivals[order.ArrivalDay] += order.Quantity;
-                reorders = Policy.LastPeriod is null;
+                var order = rule.Apply(day, shelf);
+                reviewDay = Calendar.GetOrderDay(order.Day + 1);
+                if (order.Quantity > 0)
+                {
+                    orders.Add(order);
+                    shelf.Arrivals[order.ArrivalDay] += order.Quantity;
+                    reorders = Policy.LastPeriod is null;
+                }
             }
 
-            lost[day] = rule.Advance(day, ref net);
-            stock[day] = net;
+            lost[day] = shelf.Advance(day);
+            stock[day] = shelf.Net;
         }
 
-        return new StockPath(stock, lost, orders, CanReplenish ? Policy.LeadTime : null);
-    }
-
-    private double[] GetArrivals(int days)
-    {
-        var arrivals = new double[Math.Max(Outlook.Units.Length, days + Policy.LeadTime)];
-        foreach (var delivery in Deliveries.Where(delivery => delivery.Day < arrivals.Length))
-        {
-            arrivals[Math.Max(0, delivery.Day)] += delivery.Units;
-        }
-
-        return arrivals;
+        return new StockPath(this, stock, lost, shelf.Returns[..days], orders);
     }
 }
 
@@ -106,4 +122,10 @@ public sealed record PlannedOrder(int Day, int ArrivalDay, StockPolicy Levels)
 
     /// <summary>Whether the order has to last until the end of sale.</summary>
     public bool IsLast { get; init; }
+
+    /// <summary>The demand from the review until the delivery after this one, or until the end of sale.</summary>
+    public double Demand { get; init; }
+
+    /// <summary>The returns on which that period relies.</summary>
+    public double Returns { get; init; }
 }

@@ -61,10 +61,12 @@ internal sealed record KeyEntry
         : VisitorRequestsPerSecond < 1 ? "visitorRequestsPerSecond must be at least 1"
         : null;
 
-    // A key with further scopes is one of the shop's that only has ingestion's name.
+    // A key with further scopes is one of the shop's that only has a service's name.
     private string[] GetImpliedScopes() =>
         Client == "ingestion" && Scopes!.All(scope => scope is Hosting.Keys.Scopes.Service or Hosting.Keys.Scopes.Read)
             ? [Hosting.Keys.Scopes.Service, Hosting.Keys.Scopes.Privacy]
+        : Client == "forecasting" && Scopes!.All(scope => scope is Hosting.Keys.Scopes.Service)
+            ? [Hosting.Keys.Scopes.Service, Hosting.Keys.Scopes.Read]
         : _services.Contains(Client) ? [Hosting.Keys.Scopes.Service]
         : [];
 

@@ -32,7 +32,7 @@ internal static class ServiceKeys
         ["feature-store"] = [EventLog, "GET /v1/features/customer/*"],
         ["training"] = [Catalogue, "GET /v1/history/*", "GET /v1/models", "GET /v1/placements"],
         ["recommendation"] = [Catalogue, ModelFiles, "POST /v1/recipients", "GET /v1/recommendations"],
-        ["forecasting"] = [],
+        ["forecasting"] = [EventLog],
         ["profiling"] =
         [
             EventLog, Catalogue, ModelFiles, "POST /v1/contacts/*", "GET /v1/recommendations",

@@ -178,6 +178,13 @@ public sealed class StockTests(DemoShop shop)
         await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/suppliers");
         await tab.CheckLayoutAsync("stock-suppliers");
         await FillDialogAsync(tab, tab.Button("New supplier"), ("Name", name));
+        await tab.Dialog.GetByLabel("Thu").CheckAsync();
+        await tab.Button("Add closed period").ClickAsync();
+        await tab.Dialog.GetByLabel("Closed from").FillAsync("2099-01-01");
+        await tab.Dialog.GetByLabel("Closed until").FillAsync("2099-12-31");
+        await SeeRejectionAsync(tab, "no order for a whole year");
+        await tab.CheckLayoutAsync("stock-supplier-calendar");
+        await tab.Dialog.GetByLabel("Closed until").FillAsync("2099-01-21");
         await tab.SubmitAsync();
         await tab.Button("Upload a sheet").ClickAsync();
         await tab.Dialog.GetByLabel("CSV or Excel file").SetInputFilesAsync(new FilePayload
@@ -192,6 +199,7 @@ public sealed class StockTests(DemoShop shop)
         await Expect(tab.Page.Locator("tbody tr")).ToHaveCountAsync(1);
         await tab.Row(name).GetByRole(AriaRole.Link).ClickAsync();
         await tab.SeeAsync("In packs of 48");
+        await tab.SeeAsync("It takes orders on Thursday. It is closed from 1 Jan 2099 to 21 Jan 2099.");
 
         await FillDialogAsync(tab, tab.Button("Edit supplier"), ("Lead time", "11"));
         var colleague = shop.As(Roles.Planner, 2);

@@ -8,6 +8,7 @@ using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Pricing;
 using Ecom.Forecasting.Purchasing;
 using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Returns;
 using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
@@ -45,6 +46,10 @@ public sealed partial class ForecastingPlanTests(Backends backends)
                now() - make_interval(days => 90 * back)
         from products cross join generate_series(0, 4) back;
         insert into cancelled_orders select order_id from order_lines where order_id like '%00-1';
+        insert into return_lines
+        select 'o' || product_id || '-1', 'r', product_id, now() - interval '80 days', 1, 1, null, false from products;
+        insert into return_estimates
+        select product_id, {_day} - 1, 0.2, 0, 1, 0, array[0.2], array[0], 5, 1, 1, 0 from products;
         insert into price_changes select product_id, now() - interval '1 year', 500, 400 from products;
         insert into stock_levels
         select product_id, {_day} - back, now() - make_interval(days => back), 100
@@ -198,6 +203,8 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         await AssertCheapAsync<SalesStore>(store => store.AddAsync(order, default));
         await AssertCheapAsync<SalesStore>(store => store.CancelAsync("new", imported: false, default));
         await AssertCheapAsync<SalesStore>(store => store.ChangeAsync(SampleOrder.Replace(order), default));
+        await AssertCheapAsync<ReturnStore>(store => store.SaveAllAsync([new("op1-1", 2, [])], default));
+        await AssertCheapAsync<ReturnHistoryReader>(reader => reader.ReadVersionAsync(default));
         await AssertCheapAsync<StockStore>(store => store.UpsertAsync(soldOut, default));
     }
 

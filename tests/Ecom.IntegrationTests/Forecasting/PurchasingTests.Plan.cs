@@ -40,7 +40,10 @@ public sealed partial class PurchasingTests
         await shop.Running.StockAsync(cup, 1_505);
         await shop.UploadAsync(
             "purchase-orders", $"number,productId,quantity,placedOn,state\nold,{cup},200,2026-03-05,received");
-        await SellAsync(cup, "loose");
+        await shop.Running.StockAsync("loose", 0);
+        await shop.Running.PublishAsync(shop.Running.Product("e-book", null));
+        await shop.UploadAsync("supply", "SKU,Vendor,Unit cost\ne-book,far,3.00");
+        await SellAsync(cup, "loose", "e-book");
 
         var plan = await ReadPlanAsync("far");
 
@@ -64,8 +67,11 @@ public sealed partial class PurchasingTests
         var all = await _api.GetBuyingPlanAsync();
         Assert.Equal((1, 1), (all.ProductsWithoutCost, all.ProductsWithoutStock));
         Assert.Equal(all.Total.Value, all.Suppliers.Sum(one => one.Total.Value));
+        var leftOut = Assert.Single(
+            await shop.Running.ReadAsync<ProductBuyingPlan[]>("/v1/buying-plan/products?missing=stock"));
+        Assert.Equal(("e-book", 0), (leftOut.ProductId, leftOut.Total.Units));
         var missing = await shop.Http.GetStringAsync("/v1/buying-plan/products?missing=cost&format=csv");
-        Assert.Matches(@"^supplier,product.*\n,loose,,,,2026-11-21,.*\n$", missing);
+        Assert.Matches(@"^supplier,product.*\n,loose,loose,0,,2026-11-21,.*\n$", missing);
         var file = await shop.Http.GetStringAsync("/v1/buying-plan?supplier=far&format=csv");
         Assert.Contains($"far,far Ltd,2027-06,{june.Total.Units},{june.Total.Value},", file, StringComparison.Ordinal);
     }

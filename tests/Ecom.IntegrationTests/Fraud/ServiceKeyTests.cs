@@ -32,7 +32,7 @@ public sealed class ServiceKeyTests : IDisposable
     }
 
     [Theory]
-    [InlineData("ingestion", "GET /v1/log", "analytics-service feature-store fraud profiling")]
+    [InlineData("ingestion", "GET /v1/log", "analytics-service feature-store forecasting fraud profiling")]
     [InlineData("ingestion", "POST /v1/contacts/details", "profiling")]
     [InlineData("analytics", "GET /v1/customers/ann/timeline", "")]
     [InlineData("forecasting", "PUT /v1/suppliers/acme", "")]

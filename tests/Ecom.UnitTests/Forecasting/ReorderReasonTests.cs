@@ -92,7 +92,7 @@ public sealed class ReorderReasonTests
                 "No longer due: it is no longer sold.",
                 "No longer due: the stock is no longer known.",
                 "No longer due: it is no longer expected to sell.",
-                "No longer due: an order would come too late, or one was already placed.",
+                "No longer due: an order would come too late, one was already placed, or it is in a markdown.",
                 "No longer due: stock or forecast has changed.",
             ],
             new[]

@@ -152,6 +152,7 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, int Days, IRea
                     .Select(update => ToPrice(product.Id, ToDay(update.At), update.Price)),
             ],
             Cost = (long)(100 * variant.Style.Cost),
+            ReturnRate = variant.Style.ReturnRate,
             FirstDay = listedOn,
             Launch = variant.Style.Replaces is { } old && listedOn > first.AddYears(1)
                 ? new Launch { Id = variant.Style.Group, FirstDay = listedOn.Value, Replaces = old }

@@ -27,6 +27,9 @@ internal sealed record ShopProduct(string Id, (int Day, int Units)[] Lines, doub
     /// <summary>The cost of a unit in minor units, or null if it is unknown.</summary>
     public long? Cost { get; init; }
 
+    /// <summary>The true probability that a sold unit comes back. No buyer sees it.</summary>
+    public double ReturnRate { get; init; }
+
     /// <summary>The supply terms, or null for the service's defaults.</summary>
     public ProductSupply? Supply { get; init; }
 

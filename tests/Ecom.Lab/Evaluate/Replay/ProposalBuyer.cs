@@ -1,6 +1,7 @@
 using Ecom.Algorithms.Inventory;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Reorders;
+using Ecom.Forecasting.Returns;
 using Ecom.Lab.Evaluate.Forecast;
 
 namespace Ecom.Lab.Evaluate.Replay;
@@ -12,11 +13,16 @@ internal sealed class ProposalBuyer(int threads, CancellationToken cancellation)
 
     private ProductStock[] _products = [];
     private DateOnly _firstDay;
+    private IReadOnlyList<ShopProduct> _sold = [];
+    private (int Day, ReturnEstimate?[] Estimates) _learnt = (-1, []);
+
+    /// <summary>The returns from which it learns each day, or null if it ignores them.</summary>
+    public ReplayReturns? Returns { get; init; }
 
     public async Task PlanAsync(ShopDemand shop, int day)
     {
         var forecasts = await new ServedForecasts(shop, threads, cancellation).ForecastAsync(day);
-        _firstDay = shop.FirstDay;
+        (_firstDay, _sold) = (shop.FirstDay, shop.Products);
         _products =
         [
             .. shop.Products.Zip(forecasts, (product, forecast) => new ProductStock
@@ -34,19 +40,38 @@ internal sealed class ProposalBuyer(int threads, CancellationToken cancellation)
 
     public double GetOpeningStock(int product)
     {
-        var projection = _products[product].WithProjection(_options).Projection;
-        return StockTargets.Compute(projection.Outlook, projection.Policy).OrderUpTo;
+        var day = _products[product].Today.DayNumber - _firstDay.DayNumber;
+        var unlimited = Project(product, day, new StockLedger(0, int.MaxValue));
+        return unlimited.GetOrder().Levels.OrderUpTo;
     }
 
-    public int GetOrder(int product, int day, StockLedger stock)
+    public int GetOrder(int product, int day, StockLedger stock) => Project(product, day, stock).GetOrder().Quantity;
+
+    public long GetPlan(int product, int day, StockLedger stock, int days) =>
+        Project(product, day, stock).Plan(days).Orders.Sum(order => (long)order.Quantity);
+
+    private ReturnEstimate? GetReturns(int product, int day)
+    {
+        if (Returns is not null && _learnt.Day != day)
+        {
+            ReturnHistory[] histories = [.. _sold.Select(one => Returns.GetHistory(one, day))];
+            var (models, origin) = (ReturnModel.Learn(histories), _firstDay.AddDays(day - 1));
+            _learnt = (day, [.. histories.Select(one => ReturnEstimate.From(one, models[one.ProductId], origin))]);
+        }
+
+        return _learnt.Estimates.ElementAtOrDefault(product);
+    }
+
+    private StockProjection Project(int product, int day, StockLedger stock)
     {
         var today = _products[product] with
         {
             Today = _firstDay.AddDays(day),
             Stock = (int)stock.OnHand,
+            Returns = GetReturns(product, day),
             Deliveries = [.. stock.OnOrder.Select(order =>
                 new OpenDelivery(default, _firstDay.AddDays(order.Day), order.Units, Late: false))],
         };
-        return today.WithProjection(_options).Projection.GetOrder().Quantity;
+        return today.WithProjection(_options).Projection;
     }
 }

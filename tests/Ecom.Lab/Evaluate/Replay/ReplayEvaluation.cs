@@ -35,8 +35,15 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
 
         var replay = new StockReplay(shop with { Products = products }, days, policy);
         var meter = new Meter();
-        var served = await replay.RunAsync(new ProposalBuyer(threads, cancellation));
+        var returns = products.Any(product => product.ReturnRate > 0) ? replay.Returns : null;
+        var served = await replay.RunAsync(new ProposalBuyer(threads, cancellation) { Returns = returns });
         List<EvaluatedModel> rows = [ToRow(Served, served, meter)];
+        if (returns is not null)
+        {
+            meter = new Meter();
+            rows.Add(ToRow("ignoring returns", await replay.RunAsync(new ProposalBuyer(threads, cancellation)), meter));
+        }
+
         await AddBaselineAsync("mean of 56 days", fromLastYear: false);
         if (start >= SpreadsheetBuyer.YearDays)
         {
@@ -92,6 +99,8 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
             FillRate = fillRate,
             MeanStock = double.Lerp(below.MeanStock, above.MeanStock, share),
             DailyLoss = double.Lerp(below.DailyLoss, above.DailyLoss, share),
+            AtStart = double.Lerp(below.AtStart, above.AtStart, share),
+            Bought = double.Lerp(below.Bought, above.Bought, share),
         };
     }
 
@@ -128,6 +137,9 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
             ["mean stock"] = result.MeanStock,
             ["cost a day"] = result.MeanStock + (ShortageCost * result.DailyLoss),
             ["orders"] = result.Orders,
+            ["units at start"] = result.AtStart,
+            ["units bought"] = result.Bought,
+            ["units planned"] = result.Planned,
         },
         meter.WallSeconds,
         meter.CpuSeconds,

@@ -26,6 +26,9 @@ internal sealed class StockLedger(int leadTime, double stock)
     /// <summary>Orders placed.</summary>
     public int Orders { get; private set; }
 
+    /// <summary>The units in those orders.</summary>
+    public long Bought { get; private set; }
+
     /// <summary>The number of orders delivered.</summary>
     public int Deliveries { get; private set; }
 
@@ -57,6 +60,9 @@ internal sealed class StockLedger(int leadTime, double stock)
         return sold;
     }
 
+    /// <summary>Puts returned units back on sale.</summary>
+    public void Restock(int units) => OnHand += units;
+
     /// <summary>Orders in the evening of a day; 0 units are no order.</summary>
     public void Order(int day, int units)
     {
@@ -64,11 +70,12 @@ internal sealed class StockLedger(int leadTime, double stock)
         {
             _onOrder.Enqueue((day + leadTime + 1, units));
             Orders++;
+            Bought += units;
         }
     }
 
     /// <summary>Starts counting again, with the same stock and open orders.</summary>
-    public void ResetCounters() => (UnitDays, Lost, Orders, Deliveries, Lasted) = (0, 0, 0, 0, 0);
+    public void ResetCounters() => (UnitDays, Lost, Orders, Bought, Deliveries, Lasted) = (0, 0, 0, 0, 0, 0);
 
     private void Lose(double units)
     {

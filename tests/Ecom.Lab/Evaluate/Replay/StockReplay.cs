@@ -14,6 +14,9 @@ internal interface IBuyer
 
     /// <summary>Returns the units to order on the morning of a day.</summary>
     int GetOrder(int product, int day, StockLedger stock);
+
+    /// <summary>Returns the units that it plans to order in the coming days, or 0 if it makes no plan.</summary>
+    long GetPlan(int product, int day, StockLedger stock, int days) => 0;
 }
 
 /// <summary>The result of a replay.</summary>
@@ -23,7 +26,17 @@ internal interface IBuyer
 /// <param name="DailyLoss">The units lost on an average day.</param>
 /// <param name="Orders">The number of orders.</param>
 internal sealed record ReplayResult(
-    double FillRate, double CycleService, double MeanStock, double DailyLoss, int Orders);
+    double FillRate, double CycleService, double MeanStock, double DailyLoss, int Orders)
+{
+    /// <summary>The units on hand and on order on the first day, which were bought earlier.</summary>
+    public double AtStart { get; init; }
+
+    /// <summary>The units in the orders.</summary>
+    public double Bought { get; init; }
+
+    /// <summary>The units that the buying plan of the first day expected in them.</summary>
+    public double Planned { get; init; }
+}
 
 /// <summary>
 /// Replays a shop's last days with weekly forecasts and daily orders. Demand without stock is lost, and the buyer does
@@ -33,6 +46,8 @@ internal sealed class StockReplay(ShopDemand shop, int days, StockPolicyOptions 
 {
     private const int DaysBetweenPlans = 7;
 
+    public ReplayReturns Returns { get; } = new(shop);
+
     public async Task<ReplayResult> RunAsync(IBuyer buyer)
     {
         var own = shop with { Products = [.. shop.Products.Select(one => one with { Sales = [.. one.Sales] })] };
@@ -41,6 +56,7 @@ internal sealed class StockReplay(ShopDemand shop, int days, StockPolicyOptions 
         await buyer.PlanAsync(own, start);
         var opening = own.Products.Select((_, at) => Math.Ceiling(buyer.GetOpeningStock(at)));
         StockLedger[] ledgers = [.. opening.Select(units => new StockLedger(policy.LeadTime, units))];
+        var (planned, atStart) = (0L, 0.0);
         for (var day = start; day < shop.Days; day++)
         {
             if (day > start && (day - start) % DaysBetweenPlans == 0)
@@ -51,12 +67,15 @@ internal sealed class StockReplay(ShopDemand shop, int days, StockPolicyOptions 
             if (day == first)
             {
                 Array.ForEach(ledgers, ledger => ledger.ResetCounters());
+                planned = ledgers.Select((ledger, at) => buyer.GetPlan(at, first, ledger, days)).Sum();
+                atStart = ledgers.Sum(ledger => ledger.Position);
             }
 
             foreach (var (at, product) in own.Products.Index())
             {
                 ledgers[at].Order(day - 1, buyer.GetOrder(at, day, ledgers[at]));
                 product.Sales[day] = ledgers[at].SimulateDay(day, product.Demand[day]);
+                ledgers[at].Restock(product.ReturnRate > 0 ? Returns.Get(product, day).Count() : 0);
             }
         }
 
@@ -67,6 +86,11 @@ internal sealed class StockReplay(ShopDemand shop, int days, StockPolicyOptions 
             ledgers.Sum(ledger => ledger.Lasted) / Math.Max(1.0, ledgers.Sum(ledger => ledger.Deliveries)),
             ledgers.Sum(ledger => ledger.UnitDays) / days,
             lost / days,
-            ledgers.Sum(ledger => ledger.Orders));
+            ledgers.Sum(ledger => ledger.Orders))
+        {
+            Bought = ledgers.Sum(ledger => ledger.Bought),
+            Planned = planned,
+            AtStart = atStart,
+        };
     }
 }

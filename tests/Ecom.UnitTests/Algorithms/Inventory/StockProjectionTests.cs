@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Inventory;
+using MathNet.Numerics.Distributions;
 
 namespace Ecom.UnitTests.Algorithms.Inventory;
 
@@ -84,11 +85,79 @@ public sealed class StockProjectionTests
                 Deliveries = [new(random.Next(120), Math.Ceiling(random.Next(60) * rate))],
                 FixedQuantity = round % 7 == 0 ? 12 : null,
                 SaleDays = round % 3 == 0 ? random.Next(150) : null,
+                Returns = round % 4 == 1 ? HalfAfterTenDays(due: rate / 2) : ReturnOutlook.None,
+                Calendar = round % 11 < 3 ? new(default, [DayOfWeek.Friday], [(first, 110)]) : OrderCalendar.Always,
             };
 
             Assert.Equal((round, 0), (round, product.WithOrder(product.GetOrder().Quantity).GetOrder().Quantity));
         }
     }
+
+    [Fact]
+    public void Only_what_is_sold_comes_back()
+    {
+        var path = (Create() with { Stock = 20, Returns = HalfAfterTenDays(due: 0) }).Project(365);
+
+        Assert.Equal([0, 5, 5, 0], path.Returned[9..13]);
+        Assert.Equal(3_650 - 40, path.Lost.Sum(), 0.001);
+    }
+
+    [Theory]
+    [InlineData(11, 110)]
+    [InlineData(15, 130)]
+    public void Returns_after_the_last_sale_do_not_lower_an_order(int saleDays, int need)
+    {
+        var order = (Create(0) with { SaleDays = saleDays, Returns = HalfAfterTenDays(due: 0) }).GetOrder();
+
+        Assert.Equal(need, order.Quantity - order.Levels.SafetyStock, 0.001);
+    }
+
+    [Theory]
+    [InlineData(7)]
+    [InlineData(60)]
+    public void The_reorder_point_keeps_the_service_level_although_returns_are_random(int leadTime)
+    {
+        var product = Create(leadTime) with { Stock = 1_000, Returns = HalfAfterTenDays(due: 5) };
+        var point = (product with { Outlook = product.Outlook with { Dispersion = 1 } }).GetOrder().Levels.ReorderPoint;
+        var random = new Random(1);
+
+        var lasted = Enumerable.Range(0, 4_000).Count(_ => Enumerable.Range(-10, leadTime + 11).Sum(day =>
+        {
+            var sold = day < 0 ? 10 : Poisson.Sample(random, 10);
+            return (day < 0 ? 0 : sold) - (day + 10 < leadTime ? Binomial.Sample(random, 0.5, sold) : 0);
+        }) <= point);
+
+        Assert.InRange(lasted / 4_000.0, 0.945, 0.98);
+    }
+
+    [Fact]
+    public void A_holiday_moves_an_order_forward_and_makes_it_cover_the_gap()
+    {
+        var open = Create() with { Stock = 400 };
+        var closed = open with { Calendar = new(default, [], [(20, 40), (30, 49)]) };
+
+        var plan = closed.Plan(365);
+
+        Assert.Equal((33, 12), (open.Project(365).LastOrderDay, closed.Project(365).LastOrderDay));
+        Assert.Equal((12, 19, 240), (plan.Orders[0].Day, plan.Orders[0].ArrivalDay, plan.Orders[0].Quantity));
+        Assert.Equal((50, 57, 0), (closed.GetArrival(13), closed.GetArrival(25), plan.Lost.Sum()));
+    }
+
+    [Fact]
+    public void Weekly_orders_fall_on_the_order_day_and_need_more_safety_stock()
+    {
+        var daily = Create(uncertainty: 1) with { Stock = 400 };
+        var weekly = daily with { Calendar = new(DayOfWeek.Saturday, [DayOfWeek.Monday], []) };
+
+        var plan = weekly.Plan(365);
+
+        Assert.Equal([2], plan.Orders.Select(order => order.Day % 7).Distinct());
+        Assert.Equal((0, 30), (plan.Lost.Sum(), weekly.Project(365).LastOrderDay));
+        Assert.InRange(plan.Orders[0].Levels.SafetyStock / daily.GetOrder().Levels.SafetyStock, 1.2, 1.8);
+    }
+
+    private static ReturnOutlook HalfAfterTenDays(double due) =>
+        new([.. new double[10], 0.5], [.. Enumerable.Repeat(due, 10)], 0);
 
     private static StockProjection Create(int leadTime = 7, Func<int, float>? demand = null, double uncertainty = 0) =>
         new(

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Ecom.Forecasting.Reorders;
+namespace Ecom.Forecasting.Api;
 
 /// <summary>Serializes rows for <c>jsonb_populate_recordset</c>, so that one statement writes a batch.</summary>
 internal static class JsonRows

@@ -1,0 +1,3 @@
+alter table supplier_details
+    add column order_days text[],
+    add column closed_periods jsonb;
