@@ -41,9 +41,17 @@ internal sealed class ClearedProduct
             paid[day] = Math.Round((stock.Outlook?.PriceRatios[at] ?? 1) / list, 6);
         }
 
+        // A unit that comes back before the last day has to be sold again.
+        var (returns, backInTime) = (stock.Projection.Returns, 0.0);
+        for (var day = days - 2; day >= 0; day--)
+        {
+            backInTime += returns.Shares.ElementAtOrDefault(days - 2 - day);
+            demand[day] *= (float)(1 - backInTime);
+        }
+
         (var response, _source) = GetResponse(sent, product);
         _stock = stock;
-        var net = stock.Stock!.Value - stock.BackOrders;
+        var net = stock.Stock!.Value - stock.BackOrders + Math.Round(returns.Due.Take(days - 1).Sum());
         Item = new(stock.Projection.Outlook with { Units = demand }, net, prices, response)
         {
             Deliveries = [.. stock.Projection.Deliveries.Where(one => one.Day < days)
@@ -120,6 +128,8 @@ internal sealed class ClearedProduct
                 : null,
             isReduced && Item.PaidShares!.Any(share => share < 1)
                 ? "A planned promotion lowers these prices further." : null,
+            planned.Units > 0 && _stock.Projection.Returns.Share > 0
+                ? "This allows for returns until the clearance date. Later ones add to the leftover." : null,
             late > 0 ? $"Another {late:0} ordered units arrive after the clearance date." : null,
         ];
         return string.Join(' ', sentences.OfType<string>());

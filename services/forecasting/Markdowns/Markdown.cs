@@ -91,7 +91,7 @@ internal sealed record MarkdownProduct : PriceSchedule
     /// <summary>One of not_needed, clears and cannot_clear. The variants of a group share it.</summary>
     public required string Outcome { get; init; }
 
-    /// <summary>The units to sell: the stock and the open orders, less back-orders.</summary>
+    /// <summary>The units to sell: the stock, open orders and expected returns, less back-orders.</summary>
     public required long Units { get; init; }
 
     /// <summary>The units on hand now.</summary>
