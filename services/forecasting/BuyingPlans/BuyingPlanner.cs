@@ -84,8 +84,8 @@ internal sealed class ProductPurchases(BoughtProduct product, PlanYear year, boo
     {
         ForecastUnits = 0,
         NetForecastUnits = 0,
-        LastYearSoldUnits = null,
-        LastYearSoldCost = null,
+        LastYearSoldUnits = Months[month].LastYearSoldUnits is null ? null : 0,
+        LastYearSoldCost = Months[month].LastYearSoldCost is null ? null : 0,
     };
 
     public void AddFuture(ProductStock stock, FutureOrders[] future)
