@@ -179,7 +179,7 @@ public sealed class StockTests(DemoShop shop)
         await tab.CheckLayoutAsync("stock-suppliers");
         await FillDialogAsync(tab, tab.Button("New supplier"), ("Name", name));
         await tab.Dialog.GetByLabel("Thu").CheckAsync();
-        await tab.Button("Add closed period").ClickAsync();
+        await tab.Button("Add closed period", tab.Dialog).ClickAsync();
         await tab.Dialog.GetByLabel("Closed from").FillAsync("2099-01-01");
         await tab.Dialog.GetByLabel("Closed until").FillAsync("2099-12-31");
         await SeeRejectionAsync(tab, "no order for a whole year");
