@@ -51,6 +51,7 @@ internal static class Composition
         builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ForecastStore>();
         builder.Services.AddSingleton<RunQueue>();
+        builder.Services.AddSingleton<ShopEstimateStore>().AddSingleton<PlannedGrowthStore>();
         builder.Services.AddSingleton<OutlookReader>();
         builder.Services.AddSingleton<OutlookScopeReader>().AddSingleton<KnownDaysReader>();
         builder.Services.AddSingleton<ProductSearch>();
@@ -100,6 +101,7 @@ internal static class Composition
         app.MapProductTotals();
         app.MapForecasts();
         app.MapMethods();
+        app.MapGrowth();
         app.MapGroups();
         app.MapLaunches();
         app.MapTotals();

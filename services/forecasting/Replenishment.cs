@@ -27,6 +27,7 @@ internal static class Replenishment
         services.AddSingleton<PurchaseOrderStore>();
         services.AddSingleton<StockHealthStore>();
         services.AddSingleton<LostSalesReader>();
+        services.AddSingleton<ServiceLevelReader>();
         services.AddHostedService<ReorderJob>();
         services.AddHostedService<StockJob>();
         services.AddHostedService<UnitCostJob>();

@@ -13,7 +13,9 @@ namespace Ecom.Algorithms.Trees;
 internal sealed class BoostedMean(DemandHistory product, DemandRow rows, DemandTrees all, DemandTrees before)
     : IForecaster
 {
-    public string Name => "boosted-mean";
+    public const string Method = "boosted-mean";
+
+    public string Name => Method;
 
     public double[] Forecast(ReadOnlySpan<double> history, int horizon)
     {

@@ -1,6 +1,7 @@
 using System.Numerics.Tensors;
 using Ecom.Algorithms.Classification;
 using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Inventory;
 
 namespace Ecom.Algorithms.Trees;
 
@@ -86,33 +87,30 @@ public sealed class DemandModelTrainer
         }
     }
 
-    /// <summary>
-    /// Fits the model. It has no trees if data is scarce, simpler methods did better, or LightGBM is unavailable.
-    /// </summary>
+    /// <summary>Fits the model, except for its trees.</summary>
     /// <param name="backtestDays">The number of most recent days that back-tests forecast.</param>
-    /// <param name="cancellation">Cancels training before the first tree.</param>
-    public DemandModel Fit(int backtestDays, CancellationToken cancellation = default)
+    /// <param name="policy">The terms on which the safety stock is calibrated, or null to leave it.</param>
+    public DemandModel Fit(int backtestDays, StockPolicyOptions? policy = null)
     {
         if (_sizes.Fit() is not { } sizes)
         {
-            return new DemandModel(_newProducts, _ => null, _sample);
-        }
-
-        if (LightGbmRuntime.IsAvailable && FitTrees(sizes, backtestDays, cancellation) is var (all, before))
-        {
-            return new DemandModel(
-                _newProducts,
-                product => new BoostedMean(product, new DemandRow(product, sizes, _offers), all, before),
-                _sample);
+            return new DemandModel(_newProducts, (_, _) => null, _sample, policy);
         }
 
         // Tastes change within weeks in one shop, and hardly in a year in another.
         var memory = _memories.MinBy(one => _sample.Sum(product => ComputeError(product, sizes, one)))!;
-        return new DemandModel(_newProducts, product => new ShopShare(product, sizes, memory), _sample);
+        var trees = new Lazy<(DemandTrees All, DemandTrees Before)?>(
+            () => LightGbmRuntime.IsAvailable ? FitTrees(sizes, backtestDays) : null);
+        return new DemandModel(_newProducts, GetMethod, _sample, policy);
+
+        IForecaster GetMethod(DemandHistory product, string? method) =>
+            method == BoostedMean.Method && trees.Value is var (all, before)
+                ? new BoostedMean(product, new DemandRow(product, sizes, _offers), all, before)
+                : new ShopShare(product, sizes, memory);
     }
 
-    private (DemandTrees All, DemandTrees Before)? FitTrees(
-        ShopOrderSize sizes, int backtestDays, CancellationToken cancellation)
+    // Returns null if data is scarce or simpler methods did better.
+    private (DemandTrees All, DemandTrees Before)? FitTrees(ShopOrderSize sizes, int backtestDays)
     {
         DemandExample[] all = [.. _sample.SelectMany(product => DemandExample.Create(product, sizes, _offers))];
         DemandExample[] known = [.. all.Where(example => example.Age >= backtestDays)];
@@ -127,7 +125,7 @@ public sealed class DemandModelTrainer
 
         (TreeEnsemble Trees, double Error) Try(int width)
         {
-            var trees = Fit(known, width, cancellation);
+            var trees = Fit(known, width);
             return (trees, ComputeError(row => Math.Max(0, trees.Margin(row.AsSpan(0, width)))));
         }
 
@@ -140,7 +138,7 @@ public sealed class DemandModelTrainer
         }
 
         return !isBetter ? null : (
-            DemandTrees.Calibrate(Fit(all, before.Features, cancellation), all),
+            DemandTrees.Calibrate(Fit(all, before.Features), all),
             DemandTrees.Calibrate(before, known));
     }
 
@@ -150,7 +148,7 @@ public sealed class DemandModelTrainer
         return DemandExample.GetOrigins(product).Sum(origin => Math.Abs(origin.Sold - share.Level(origin.Days)));
     }
 
-    private static TreeEnsemble Fit(DemandExample[] examples, int width, CancellationToken cancellation)
+    private static TreeEnsemble Fit(DemandExample[] examples, int width)
     {
         var rows = new float[examples.Length * width];
         foreach (var (at, example) in examples.Index())
@@ -164,7 +162,7 @@ public sealed class DemandModelTrainer
             [.. examples.Select(example => (float)example.Ratio)],
             _options,
             [.. examples.Select(example => (float)example.Weight)],
-            cancellation);
+            CancellationToken.None);
     }
 }
 

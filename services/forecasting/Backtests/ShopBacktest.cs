@@ -64,13 +64,13 @@ internal sealed class ShopBacktest(
 
     private async Task TestAsync(DateOnly origin, int knownDays, CancellationToken cancellation)
     {
-        var shop = await demand.ReadShopAsync(origin, cancellation);
+        var shop = await demand.ReadShopAsync(origin, cancellation) with { PlannedGrowth = null };
         var sample = await store.ReadSampleAsync(origin, options.Value.BacktestProducts, cancellation);
         var read = await demand.ReadPastAsync(sample, origin, shop, cancellation);
         ProductHistory[] products =
             [.. read.Where(one => one.Series.Days.Length > 0).Select(one => WithoutHindsight(one, origin))];
         var known = await SharedModels.LearnAsync(
-            products.ToAsyncEnumerable, shop, origin, single.EvaluatedDays, cancellation);
+            products.ToAsyncEnumerable, shop, origin, single.Options, cancellation);
         var then = new DateTimeOffset(origin.AddDays(1), TimeOnly.MinValue, TimeSpan.Zero);
         var forecasts = await Pipeline.ConvertAsync(
             AssortmentForecaster.Divide(products).ToArray(),

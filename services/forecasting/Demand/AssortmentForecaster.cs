@@ -71,9 +71,11 @@ internal sealed partial class AssortmentForecaster(
                 var group = members is [{ Launch: null }] ? null : Estimate(members, pinned.Key);
                 foreach (var product in pinned.Where(one => group is not null || one.Series.Days.Length > 0))
                 {
-                    yield return group is null
+                    var forecast = group is null
                         ? forecaster.Forecast(product, shop, known, origin, now)
                         : group.Split(product, GetPlan(product, group), forecaster.Options.HorizonDays);
+                    yield return YearComparison.AddWarning(
+                        forecast, product, 1 + shop.PlannedGrowth?.Rate ?? known.Growth?.Expected ?? 1);
                 }
             }
         }

@@ -12,9 +12,6 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
 
     public ForecastingOptions Options => options.Value;
 
-    /// <summary>The number of most recent days that back-tests evaluate.</summary>
-    public int EvaluatedDays => _config.BacktestDays;
-
     /// <param name="product">The product's history.</param>
     /// <param name="shop">The shop's history.</param>
     /// <param name="known">The models learnt from all products.</param>
@@ -29,6 +26,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
         double[] factors =
         [
             .. planned.Days.Select((day, at) => planned.Factors[at] * usual.FactorOn(day)
+                * (shop.PlannedGrowth?.GetFactor(at, known.Growth?.Expected ?? 1) ?? 1)
                 * known.Events.GetFactor(shop.Events.On(day, product.Prices.Category), usual.Season?.On(day) ?? 1)),
         ];
 
@@ -38,11 +36,12 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             : known.Demand;
         var plan = _config.Plan(
             usual.History,
-            history => shared?.GetForecaster(history),
+            history => shared?.GetForecaster(history, product.Method),
             factors,
             product.Method,
             completeDays > 0 ? product.Today : null,
-            known.Demand?.Volatility);
+            known.Demand?.Volatility,
+            known.FindLastYear(product, shop, usual));
         var (selected, forecast) = (plan.Selected, plan.Selected.Forecast);
         var source = product.SeasonSource ?? product;
         return planned.Complete(new ProductForecast

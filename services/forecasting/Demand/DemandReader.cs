@@ -26,6 +26,7 @@ internal sealed class DemandReader(
     CorrectionStore corrections,
     EventStore events,
     FixedMethodStore methods,
+    PlannedGrowthStore growth,
     Shop shop,
     IOptions<ForecastingOptions> options)
 {
@@ -47,6 +48,7 @@ internal sealed class DemandReader(
             .. await events.ReadAsync(FirstDay(origin), 0, int.MaxValue, cancellation),
             .. PublicHolidays.GetEvents(HolidayCountry, FirstDay(origin).Year, origin.Year + 2),
         ]),
+        PlannedGrowth = await growth.FindAsync(cancellation),
         UsualUnits = await sales.ReadUsualUnitsAsync(FirstDay(origin), origin, cancellation),
     };
 

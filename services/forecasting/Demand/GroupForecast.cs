@@ -29,7 +29,10 @@ internal sealed class GroupForecast(GroupDemand demand, ProductForecast total)
             Array.ConvertAll(group.Units, units => (float)(units * share)),
             (share * group.Dispersion) + (rest * _dispersion),
             ((1 + group.LevelVariance) * (1 + variance)) - 1,
-            group.DriftVariance + (rest * ShareDrift));
+            group.DriftVariance + (rest * ShareDrift))
+        {
+            Tails = group.Tails,
+        };
     }
 
     /// <summary>Returns a variant's forecast under its own plan. Its back-tests are those of the group.</summary>

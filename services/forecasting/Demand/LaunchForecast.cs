@@ -63,7 +63,10 @@ internal static class LaunchForecast
             [.. Enumerable.Range(0, OutlookDays).Select(day => (float)UnitsOn(day))],
             Mix(Math.Max(1, source?.Dispersion ?? 1), own?.Outlook!.Dispersion ?? 1),
             Mix(weight * variance, (1 - weight) * (own?.Outlook!.LevelVariance ?? 1)),
-            Mix(source?.DriftVariance ?? 0, own?.Outlook!.DriftVariance ?? 0));
+            Mix(source?.DriftVariance ?? 0, own?.Outlook!.DriftVariance ?? 0))
+        {
+            Tails = source?.Tails ?? DemandTails.Normal,
+        };
         return (own ?? WithoutSales(launch, origin)) with { Outlook = outlook, LaunchWeight = weight };
 
         double Mix(double planned, double sold) => (weight * planned) + ((1 - weight) * sold);

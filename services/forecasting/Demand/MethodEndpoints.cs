@@ -25,15 +25,15 @@ internal static class MethodEndpoints
             .WithDescription("Returns the back-test, forecast, intervals and stock levels of each method, lowest error "
                 + "(`rmse`) first, and changes nothing. `automatic` is the method that back-tests choose. A small lead "
                 + "in a back-test is usually due to chance. During back-tests, slow methods are fitted only once or "
-                + "once a week. The request takes about a second, or longer on a replica that did not execute the last "
-                + "run and must first train the shop's model.")
+                + "once a week. The request takes about a second, or longer if it must first train the shop's "
+                + "model or its trees.")
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapPut("/v1/products/{productId}/method", PutMethod)
             .WithName(nameof(PutMethod))
             .WithSummary("Sets a fixed forecasting method for a product.")
             .WithDescription("The product's forecast and reorder proposal are updated in the same way as after a sale. "
-                + $"`method` is one of {_names}. The first three are trained on the entire shop, and at most one of "
-                + "them is available for a product at a time. While the fixed method is unavailable, back-tests choose "
+                + $"`method` is one of {_names}. The first three are trained on the entire shop, and need enough "
+                + "of its sales. While the fixed method is unavailable, back-tests choose "
                 + "the method and the forecast includes a warning. arima, mstl and combined add a few tenths of a "
                 + "second per product to each run.")
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();

@@ -5,6 +5,7 @@ using Ecom.Algorithms.Trees;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Seasons;
+using Ecom.Forecasting.Suppliers;
 using Ecom.Forecasting.Variants;
 
 namespace Ecom.Forecasting.Demand;
@@ -25,17 +26,20 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
     /// <summary>The yearly seasons, or null if the shop is younger than a year.</summary>
     public SeasonModel? Seasons { get; init; }
 
+    /// <summary>The shop's growth, or null if it cannot be measured.</summary>
+    public MeasuredGrowth? Growth { get; init; }
+
     /// <summary>Learns the models from all products.</summary>
     /// <param name="read">Reads the products, group by group. It is called once for each pass.</param>
     /// <param name="shop">The shop's daily data.</param>
     /// <param name="origin">The last complete day.</param>
-    /// <param name="backtestDays">The number of most recent days that back-tests evaluate.</param>
+    /// <param name="options">The length of back-tests and the default supply terms.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public static async Task<SharedModels> LearnAsync(
         Func<IAsyncEnumerable<ProductHistory>> read,
         ShopDays shop,
         DateOnly origin,
-        int backtestDays,
+        ForecastingOptions options,
         CancellationToken cancellation)
     {
         var responses = new PriceResponseTrainer { TrustsFewOccasions = shop.Calendar.HasPromotions(shop.Lines.Keys) };
@@ -56,14 +60,16 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
         var known = new SharedModels(responses.Fit(), null);
         if (SeasonalSales.CreateCalendar(shop, origin) is { } calendar)
         {
-            var seasons = new SeasonTrainer(calendar);
+            var (seasons, growth) = (new SeasonTrainer(calendar), new GrowthEstimator());
             await foreach (var (product, sales) in GroupDemand.MergeAsync(read(), shop, known.Prices).ConvertAllAsync(
                 one => (one, SeasonalSales.From(calendar, one, known.AtListPrice(one, shop), shop)), cancellation))
             {
                 seasons.Add(sales, SeasonalSales.GetCategories(product));
+                growth.Add(sales);
             }
 
-            known = known with { Seasons = seasons.Fit(SeasonalSales.GetTraffic(calendar, shop)) };
+            var traffic = SeasonalSales.GetTraffic(calendar, shop);
+            known = known with { Seasons = seasons.Fit(traffic), Growth = growth.Fit() };
         }
 
         var learning = new DemandModelTrainer();
@@ -77,9 +83,10 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
             events.Add(history.Units, days, product.Prices.Category);
         }
 
+        var backtestDays = new DemandPlanner(options.HorizonDays, options.BacktestOrigins).BacktestDays;
         return known with
         {
-            Demand = learning.Fit(backtestDays, cancellation),
+            Demand = learning.Fit(backtestDays, new OrderTerms(options, null, null).GetPolicy(origin)),
             Events = events.Fit(),
             Curves = curves,
         };
@@ -95,6 +102,14 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
         var adjusted = WithoutSeason(product, shop);
         return adjusted with { History = WithoutEvents(adjusted.History, adjusted.Days, shop.Events) };
     }
+
+    /// <summary>Returns the levels of a product's last year on the scale of its usual demand, if they count.</summary>
+    public LastYear? FindLastYear(ProductHistory product, ShopDays shop, AdjustedDemand usual) =>
+        Seasons?.Calendar is not { } calendar ? null : LastYear.Find(
+            SeasonalSales.From(calendar, product, AtListPrice(product, shop), shop),
+            SeasonalSales.GetTraffic(calendar, shop),
+            day => usual.FactorOn(calendar.First.AddDays(day)),
+            Demand?.Volatility is { IsLearnt: true } volatility ? volatility.Level : 0);
 
     /// <summary>
     /// Returns the demand that a product would have had at today's list price, with the actual offers.
@@ -141,7 +156,10 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
 
         var sales = SeasonalSales.From(
             Seasons.Calendar, source, product.SeasonSource is null ? listed : AtListPrice(source, shop), shop);
-        return Seasons.Adjust(
+        var adjusted = Seasons.Adjust(
             listed, product.Series.Days, product.IsEstimate, Seasons.Find(sales, SeasonalSales.GetCategories(source)));
+        return Growth is { Expected: not 1 and var yearly }
+            ? adjusted.WithoutGrowth(yearly, Seasons.Calendar.Origin)
+            : adjusted;
     }
 }

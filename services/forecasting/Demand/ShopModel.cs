@@ -28,7 +28,7 @@ internal sealed class ShopModel(DemandReader demand, PriceStore prices, DemandFo
         {
             var cached = shop with { Cache = new SalesCache() };
             _models = await SharedModels.LearnAsync(
-                () => ReadAsync(origin, cached, cancellation), shop, origin, forecaster.EvaluatedDays, cancellation);
+                () => ReadAsync(origin, cached, cancellation), shop, origin, forecaster.Options, cancellation);
             _learntFrom = state;
         }
 

@@ -10,8 +10,12 @@ internal static class DemandWarnings
     /// <summary>The filter that matches every kind of change.</summary>
     public const string Any = "any";
 
+    /// <summary>The kind of a coming year that is far from the last.</summary>
+    public const string Year = "year";
+
     /// <summary>The values by which forecasts can be filtered.</summary>
-    public static IReadOnlyList<string> Filters { get; } = [Any, .. Enum.GetValues<DemandChangeKind>().Select(GetName)];
+    public static IReadOnlyList<string> Filters { get; } =
+        [Any, Year, .. Enum.GetValues<DemandChangeKind>().Select(GetName)];
 
     public static string GetName(DemandChangeKind kind) => JsonNamingPolicy.SnakeCaseLower.ConvertName(kind.ToString());
 

@@ -47,7 +47,7 @@ internal static class ForecastEndpoints
             .WithParameter("category", "A category path in any letter case. Its subcategories are included.")
             .WithParameter("search", TextSearch.ProductDescription)
             .WithParameter("change", "Lists only products whose sales changed recently: `rise`, `fall`, `stopped`, "
-                + "`stock_out`, `closure` or `any`. Their `warning` describes the change.")
+                + "`stock_out`, `closure`, `year` (far from the last) or `any`. Their `warning` describes the change.")
             .WithParameter("sort", "One of `units`, `revenue`, `name` and `productId`.")
             .WithParameter("limit", $"The maximum number of forecasts to return, from 1 to {MaxPageSize}.")
             .WithDescription("Filter by `category`, or use `search` to find products as in the catalogue. A "

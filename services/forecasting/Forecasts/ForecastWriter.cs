@@ -40,14 +40,14 @@ internal static class ForecastWriter
     private const string SaveOutlook = """
         insert into outlooks (
             product_id, forecasted_at, daily_units, dispersion, level_variance, drift_variance, economic_days,
-            group_share, launch_weight, season, change_kinds, change_warning)
+            group_share, launch_weight, season, change_kinds, change_warning, tails)
         values (@ProductId, @ForecastedAt, @Units, @Dispersion, @LevelVariance, @DriftVariance, @EconomicDays,
-            @GroupShare, @LaunchWeight, @Season::jsonb, @ChangeKinds, @ChangeWarning)
+            @GroupShare, @LaunchWeight, @Season::jsonb, @ChangeKinds, @ChangeWarning, @Tails)
         on conflict (product_id) do update
         set forecasted_at = excluded.forecasted_at, daily_units = excluded.daily_units,
             dispersion = excluded.dispersion, level_variance = excluded.level_variance,
             drift_variance = excluded.drift_variance, economic_days = excluded.economic_days,
-            change_kinds = excluded.change_kinds, change_warning = excluded.change_warning,
+            change_kinds = excluded.change_kinds, change_warning = excluded.change_warning, tails = excluded.tails,
             group_share = excluded.group_share, launch_weight = excluded.launch_weight, season = excluded.season
         """;
 
@@ -68,6 +68,7 @@ internal static class ForecastWriter
             forecast.Outlook.Dispersion,
             forecast.Outlook.LevelVariance,
             forecast.Outlook.DriftVariance,
+            Tails = new[] { forecast.Outlook.Tails.Lower, forecast.Outlook.Tails.Upper, forecast.Outlook.Tails.Safety },
             forecast.EconomicDays,
             forecast.ChangeKinds,
             forecast.ChangeWarning,

@@ -17,7 +17,8 @@ internal sealed class OutlookReader(NpgsqlDataSource database)
     {
         const string Sql = """
             select product_id, origin, price_ratios, list_ratios, coalesce(daily_units, point::real[]) as units,
-                   dispersion, level_variance, drift_variance, economic_days, total_high80 - total_low80 as width80
+                   dispersion, level_variance, drift_variance, tails, economic_days,
+                   total_high80 - total_low80 as width80
             from forecasts
             left join outlooks using (product_id, forecasted_at)
             where product_id = any(@productIds)
@@ -71,18 +72,22 @@ internal sealed class OutlookReader(NpgsqlDataSource database)
 
         public double DriftVariance { get; init; }
 
+        public double[]? Tails { get; init; }
+
         public int? EconomicDays { get; init; }
 
         public double? Width80 { get; init; }
 
-        public ProductOutlook ToOutlook() => new(
-            ProductId,
-            Origin,
-            Dispersion is { } known ? new DemandOutlook(Units, known, LevelVariance, DriftVariance) : Extend())
+        public ProductOutlook ToOutlook() => new(ProductId, Origin, Dispersion is { } known ? Read(known) : Extend())
         {
             EconomicDays = EconomicDays,
             PriceRatios = new DailyRatios(PriceRatios),
             ListRatios = new DailyRatios(ListRatios),
+        };
+
+        private DemandOutlook Read(double dispersion) => new(Units, dispersion, LevelVariance, DriftVariance)
+        {
+            Tails = Tails is [var lower, var upper, var safety] ? new(lower, upper, safety) : DemandTails.Normal,
         };
 
         // A forecast of an older release continues at the mean of its last week until the next run replaces it.

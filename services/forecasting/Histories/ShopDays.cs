@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Events;
+using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
 
 namespace Ecom.Forecasting.Histories;
@@ -13,6 +14,9 @@ internal sealed record ShopDays(IReadOnlyDictionary<DateOnly, long> Lines, Sales
 
     /// <summary>The 80th percentile of the units in an order line.</summary>
     public int UsualUnits { get; init; } = 1;
+
+    /// <summary>The growth that a planner has entered, or null.</summary>
+    public PlannedGrowth? PlannedGrowth { get; init; }
 
     /// <summary>Keeps the sales between the passes of learning. Without it, every read is fresh.</summary>
     public SalesCache? Cache { get; init; }

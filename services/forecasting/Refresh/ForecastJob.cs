@@ -25,6 +25,7 @@ internal sealed partial class ForecastJob(
     ForecastUpdates updates,
     ForecastStore forecasts,
     RunQueue runs,
+    ShopEstimateStore estimates,
     ForecastRecordStore records,
     ForecastWeekStore weeks,
     AccuracyDropStore falls,
@@ -99,6 +100,7 @@ internal sealed partial class ForecastJob(
             products += await SaveAsync(run.RunId, groups, cancellation);
         }
 
+        await estimates.SaveAsync(learnt.Known.Growth, learnt.Known.Demand?.Service, cancellation);
         await forecasts.FinishRunAsync(run.RunId, origin, cancellation);
         await records.CompareAsync(origin, cancellation);
         await weeks.CompareAsync(origin, cancellation);

@@ -17,6 +17,10 @@ internal static class StockHealthEndpoints
 {
     public static void MapStockHealth(this IEndpointRouteBuilder app)
     {
+        app.MapGet("/v1/service-level", GetServiceLevel)
+            .WithName(nameof(GetServiceLevel))
+            .WithSummary("Returns the achieved service level, and what the next point would cost in stock.")
+            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/stock-health", GetStockHealth)
             .WithName(nameof(GetStockHealth))
             .DescribeSelection()
@@ -47,6 +51,10 @@ internal static class StockHealthEndpoints
     private static Task<LostSales> GetLostSales(
         LostSalesReader lost, [AsParameters] TimeRange range, CancellationToken cancellation) =>
         lost.ReadAsync(range, cancellation);
+
+    private static async Task<Ok<ServiceLevelReport>> GetServiceLevel(
+        ServiceLevelReader levels, CancellationToken cancellation) =>
+        TypedResults.Ok(await levels.ReadAsync(cancellation));
 
     private static async Task<Results<Ok<List<StockTotal>>, ValidationProblem>> GetStockHealthByState(
         StockHealthStore health,

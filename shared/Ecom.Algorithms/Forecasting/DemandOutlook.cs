@@ -20,6 +20,9 @@ public sealed record DemandOutlook(float[] Units, double Dispersion, double Leve
     // Bounds are whole units and count as inside, so they are rounded inwards unless they are this close.
     private const double Slack = 0.25;
 
+    /// <summary>How much further the rare outcomes of this shop lie than the variances suggest.</summary>
+    public DemandTails Tails { get; init; } = DemandTails.Normal;
+
     /// <summary>Returns the expected units of consecutive days. Days after the end count as 0.</summary>
     public double Sum(int firstDay, int days)
     {
@@ -55,8 +58,16 @@ public sealed record DemandOutlook(float[] Units, double Dispersion, double Leve
         // Markov's inequality limits the interval of a total near zero.
         double High(double z, double above) =>
             Math.Max(expected, Math.Floor(Math.Min(At(z) + Slack, expected / above)));
-        var tail = Outer * (1 + Math.Min(MaxTailWidening, LevelVariance));
-        return new TotalForecast(expected, Low(Inner), High(Inner, 0.1), Low(Outer), High(tail, 0.025));
+        var tail = Outer * Math.Max(Tails.Upper, 1 + Math.Min(MaxTailWidening, LevelVariance));
+        return new TotalForecast(expected, Low(Inner), High(Inner, 0.1), Low(Outer * Tails.Lower), High(tail, 0.025));
+    }
+
+    /// <summary>Returns where a result lies. The edges of a normal 95% interval are at -1 and 1.</summary>
+    internal double Locate(double expected, double sold, int distance, int days)
+    {
+        var rounded = Math.Clamp(expected, sold - Slack, sold + Slack);
+        var deviation = Math.Sqrt(GetVariance(expected, distance, days) / expected) / 2;
+        return deviation > 0 ? (Math.Sqrt(rounded) - Math.Sqrt(expected)) / (Outer * deviation) : 0;
     }
 
     /// <summary>Returns the further level variance that would put a result on the edge of the 80% interval.</summary>
@@ -66,4 +77,14 @@ public sealed record DemandOutlook(float[] Units, double Dispersion, double Leve
         return Math.Pow(2 * (Math.Sqrt(rounded / expected) - 1) / Inner, 2)
             - (GetVariance(expected, 0, 0) / expected / expected);
     }
+}
+
+/// <summary>Factors on normal quantiles, each at least 1, that are calibrated on a shop's past.</summary>
+/// <param name="Lower">The factor for the lower end of 95% intervals.</param>
+/// <param name="Upper">The factor for their upper end.</param>
+/// <param name="Safety">The factor for the service level of the safety stock.</param>
+public sealed record DemandTails(double Lower, double Upper, double Safety)
+{
+    /// <summary>No calibration.</summary>
+    public static DemandTails Normal { get; } = new(1, 1, 1);
 }

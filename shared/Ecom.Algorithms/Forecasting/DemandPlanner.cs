@@ -1,3 +1,5 @@
+using Ecom.Algorithms.Seasons;
+
 namespace Ecom.Algorithms.Forecasting;
 
 /// <summary>Computes a product's forecast, back-tests and outlook from its daily demand.</summary>
@@ -29,13 +31,15 @@ public sealed class DemandPlanner(int horizon, int origins)
     /// </param>
     /// <param name="today">The sales so far on the first forecast day; null if there are none.</param>
     /// <param name="volatility">How much levels change in the shop; null if that is unknown.</param>
+    /// <param name="lastYear">The levels that distant days return to; null for none.</param>
     public DemandPlan Plan(
         DemandHistory product,
         Func<DemandHistory, IForecaster?>? learnt,
         double[]? factors = null,
         string? method = null,
         SalesSoFar? today = null,
-        DemandVolatility? volatility = null)
+        DemandVolatility? volatility = null,
+        LastYear? lastYear = null)
     {
         ArgumentNullException.ThrowIfNull(product);
         (product, var changes) = SalesGaps.Remove(
@@ -64,7 +68,7 @@ public sealed class DemandPlanner(int horizon, int origins)
             : raised is not null ? PredictionIntervals.Around(raised, usual.Winner, series)
             : usual.Forecast;
         forecast = forecast.Times(ClosedWeekdays.GetFactors(closed, point, series.Length), outlook);
-        outlook = outlook with { Units = LongRunLevel.Extend(forecast.Point, longRun, factors) };
+        outlook = outlook with { Units = LongRunLevel.Extend(forecast.Point, longRun, factors, lastYear) };
         forecast = factors is null ? forecast : forecast.Times(factors, outlook);
         return new DemandPlan(usual with { Forecast = forecast }, outlook)
         {
@@ -89,10 +93,14 @@ public sealed class DemandPlanner(int horizon, int origins)
     {
         var all = new DemandMethods(horizon, BacktestDays);
         var wanted = name is null ? null : name == learnt?.Name ? learnt : all.Find(name, product.Units);
-        return MethodSelection.Choose(
-            wanted is null ? all.GetCandidates(product, learnt) : [wanted],
-            product.Units,
-            new BacktestOptions { Horizon = horizon, Season = Week, Origins = origins },
-            MinImprovement);
+        var options = new BacktestOptions { Horizon = horizon, Season = Week, Origins = origins };
+        return (wanted, learnt) switch
+        {
+            (not null, _) => MethodSelection.Choose([wanted], product.Units, options),
+
+            // One product's past is too short to overrule the whole shop's, so the mean is only shown beside it.
+            (_, ShopShare) => MethodSelection.Choose([learnt, Mean], product.Units, options, minImprovement: 1),
+            _ => MethodSelection.Choose(all.GetCandidates(product, learnt), product.Units, options, MinImprovement),
+        };
     }
 }

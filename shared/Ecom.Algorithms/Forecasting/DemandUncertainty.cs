@@ -38,7 +38,7 @@ internal sealed class DemandUncertainty(DemandHistory product, int days)
         var scale = Math.Min(1, Dispersion);
         var sampling = Math.Min(MaxSamplingVariance, Dispersion / Math.Max(1, level * exposure));
         var change = scale * volatility.Level * (1 + (3 * Math.Max(0, 1 - ((double)days / NewDays))));
-        return new DemandOutlook([], Dispersion, sampling + change, scale * volatility.Drift);
+        return new([], Dispersion, sampling + change, scale * volatility.Drift) { Tails = volatility.Tails };
     }
 
     /// <summary>Returns an outlook that also reflects the back-test, or a shift that outdates it.</summary>

@@ -18,6 +18,9 @@ public sealed record DemandVolatility(double Level, double Drift)
     private const int MaxProducts = 400;
     private const double MinUnits = 5;
     private const double MaxVariance = 1;
+    private const int MinTailCases = 200;
+    private const double TailShare = 0.025;
+    private const double MaxTail = 2;
 
     // The days in which the variance of the first month doubles.
     private const double MinDoubling = 15;
@@ -26,6 +29,12 @@ public sealed record DemandVolatility(double Level, double Drift)
 
     /// <summary>The values for a shop with too few products or too short a history.</summary>
     public static DemandVolatility Default { get; } = new(0.01, 0.0004);
+
+    /// <summary>Whether the values come from the shop's own sales.</summary>
+    public bool IsLearnt { get; private init; }
+
+    /// <summary>How much further the rare outcomes lie than these variances suggest.</summary>
+    public DemandTails Tails { get; init; } = DemandTails.Normal;
 
     /// <summary>Learns the volatility from back-tests of a sample of products.</summary>
     /// <param name="products">The histories without the effects of prices, events and the season.</param>
@@ -46,7 +55,19 @@ public sealed record DemandVolatility(double Level, double Drift)
             (GetMedian(cases[Distance]) - near) / Distance ?? near / UsualDoubling,
             near / MaxDoubling,
             near / MinDoubling);
-        return new DemandVolatility(near - (drift * Month / 3), drift);
+        var volatility = new DemandVolatility(near - (drift * Month / 3), drift);
+        return volatility with { IsLearnt = true, Tails = LearnTails(cases[0], volatility) };
+    }
+
+    private static DemandTails LearnTails(IEnumerable<Case> cases, DemandVolatility volatility)
+    {
+        double[] places = [.. cases.Select(one => one.Locate(volatility)).Order()];
+        var outside = (int)(TailShare * places.Length);
+        return places.Length < MinTailCases ? DemandTails.Normal : DemandTails.Normal with
+        {
+            Lower = Math.Clamp(-places[outside], 1, MaxTail),
+            Upper = Math.Clamp(places[^(outside + 1)], 1, MaxTail),
+        };
     }
 
     private static IEnumerable<Case> GetCases(DemandHistory product, IForecaster method)
@@ -61,14 +82,14 @@ public sealed record DemandVolatility(double Level, double Drift)
             }
 
             var level = method.Forecast(product.Units.AsSpan(0, days), Month).Average();
-            var chance = new DemandUncertainty(product, days).Estimate(level, new DemandVolatility(0, 0));
+            var uncertainty = new DemandUncertainty(product, days);
             for (var distance = 0; distance <= Distance && days + distance + Month <= length; distance += Distance)
             {
                 int[] period = [.. Enumerable.Range(days + distance, Month)];
                 if (level * period.Sum(product.FactorOn) is >= MinUnits and var expected)
                 {
                     var sold = Math.Round(period.Sum(day => product.Units[day] * product.FactorOn(day)));
-                    yield return new Case(origin, distance, chance.GetMissingVariance(expected, sold));
+                    yield return new Case(origin, distance, uncertainty, level, expected, sold);
                 }
             }
         }
@@ -84,5 +105,12 @@ public sealed record DemandVolatility(double Level, double Drift)
         return origins.Length < MinOrigins ? null : Math.Clamp(origins[origins.Length / 2], 0, MaxVariance);
     }
 
-    private readonly record struct Case(int Origin, int Distance, double Variance);
+    private readonly record struct Case(
+        int Origin, int Distance, DemandUncertainty Uncertainty, double Level, double Expected, double Sold)
+    {
+        public double Variance => Uncertainty.Estimate(Level, new(0, 0)).GetMissingVariance(Expected, Sold);
+
+        public double Locate(DemandVolatility volatility) =>
+            Uncertainty.Estimate(Level, volatility).Locate(Expected, Sold, Distance, Month);
+    }
 }

@@ -53,22 +53,26 @@ internal sealed class LongRunLevel
     /// <param name="point">The forecast without factors.</param>
     /// <param name="target">The level that later days approach; null to keep that of the forecast.</param>
     /// <param name="factors">The demand multiplier of each day; null for none.</param>
-    public static float[] Extend(double[] point, LongRunLevel? target, double[]? factors)
+    /// <param name="lastYear">The levels that distant days return to; null for none.</param>
+    public static float[] Extend(double[] point, LongRunLevel? target, double[]? factors, LastYear? lastYear)
     {
         var (units, week) = (new float[factors?.Length ?? point.Length], point[^Math.Min(Week, point.Length)..]);
-        var ratio = target is not null && week.Average() is > 0 and var near
-            ? Math.Clamp(target._level / near, 1 / MaxRatio, MaxRatio)
-            : 1;
+        var near = week.Average();
+        var distant = Math.Clamp(target?._level ?? near, near / MaxRatio, near * MaxRatio);
         for (var day = 0; day < units.Length; day++)
         {
-            var beyond = day - point.Length;
-            var usual = beyond < 0 ? point[day]
-                : week[beyond % week.Length]
-                    * double.Lerp(1, ratio, DistantWeight * (1 - Math.Exp(-beyond / TransitionDays)));
-            units[day] = (float)(usual * (factors?[day] ?? 1));
+            units[day] = (float)((day < point.Length ? point[day] : GetUsual(day)) * (factors?[day] ?? 1));
         }
 
         return units;
+
+        double GetUsual(int day)
+        {
+            var beyond = day - point.Length;
+            var level = double.Lerp(near, distant, DistantWeight * (1 - Math.Exp(-beyond / TransitionDays)));
+            var weekday = near > 0 ? week[beyond % week.Length] / near : 1;
+            return weekday * (lastYear?.Blend(level, day, beyond) ?? level);
+        }
     }
 
     /// <summary>Moves a forecast towards this level. The fewer sales it rests on, the further it moves.</summary>

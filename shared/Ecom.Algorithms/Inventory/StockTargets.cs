@@ -40,7 +40,15 @@ public static class StockTargets
         level += Math.Min(level, MaxWeeklyVariance) * Math.Clamp((28.0 / days) - 1, 0, 3);
         var variance = (outlook.Dispersion * mean) + (late * late)
             + (expected * expected * level / (1 + (level / MaxLevelVariance)));
-        var point = Math.Max(expected, NegativeBinomial.Quantile(mean, variance, options.ServiceLevel));
+        var point = Math.Max(expected, NegativeBinomial.Quantile(mean, variance, GetNominalLevel(outlook, options)));
         return new StockPolicy(point - expected, point, point + outlook.Sum(day + days, options.CoverPeriods));
+    }
+
+    // Real demand has a longer tail than the distribution, so a higher quantile gives the level that was asked for.
+    private static double GetNominalLevel(DemandOutlook outlook, StockPolicyOptions options)
+    {
+        const double MaxLevel = 0.99999;
+        var raised = outlook.Tails.Safety * NormalDistribution.Quantile(options.ServiceLevel);
+        return Math.Max(options.ServiceLevel, Math.Min(MaxLevel, NormalDistribution.Cumulative(raised)));
     }
 }

@@ -17,8 +17,23 @@ public sealed record AdjustedDemand(
     private const int RecentDays = 56;
     private const double PriorUnits = 5;
 
-    /// <summary>Returns the multiplier that puts the season back into a forecast of the history.</summary>
-    public double FactorOn(DateOnly day) => Season?.On(day) / Scale ?? 1;
+    private double YearlyGrowth { get; init; } = 1;
+
+    private DateOnly Origin { get; init; }
+
+    /// <summary>Returns the multiplier that puts the season and growth back into a forecast of the history.</summary>
+    public double FactorOn(DateOnly day) => (Season?.On(day) / Scale ?? 1) * GetTrend(day);
+
+    /// <summary>Brings all days to the size that the shop has at the origin.</summary>
+    /// <param name="yearly">The factor by which demand grows in a year.</param>
+    /// <param name="origin">The last complete day.</param>
+    public AdjustedDemand WithoutGrowth(double yearly, DateOnly origin)
+    {
+        var grown = this with { YearlyGrowth = yearly, Origin = origin };
+        var trend = Array.ConvertAll(Days, grown.GetTrend);
+        double[] shop = [.. History.Shop.Zip(trend, (lines, factor) => lines / factor)];
+        return grown with { History = History.Without(trend) with { Shop = shop } };
+    }
 
     /// <summary>Divides a season out of a history of at least one day.</summary>
     internal static AdjustedDemand From(
@@ -59,6 +74,8 @@ public sealed record AdjustedDemand(
         var factors = Array.ConvertAll(kept, day => Math.Max(index[day], floor) / scale);
         return new(inSeason.Without(factors), Keep(days), season, scale);
     }
+
+    private double GetTrend(DateOnly day) => Math.Pow(YearlyGrowth, (day.DayNumber - Origin.DayNumber) / (double)Year);
 
     // Only the total of a finished season predicts the next. Its ups and downs, such as an early end, join the index.
     private static void Flatten(double[] units, double[] index, int end)

@@ -22,4 +22,22 @@ public sealed class ForecastPageTests(DemoShop shop)
         Assert.Contains("Forecast,Low,High,Last year", file, StringComparison.Ordinal);
         Assert.InRange(file.Count(letter => letter == '\n'), 53, 56);
     }
+
+    [Fact]
+    public async Task A_planner_overwrites_the_growth_and_reads_the_service_level()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/forecast");
+        await tab.Button("Change growth").ClickAsync();
+        await tab.FillAsync("Growth over last year (%)", "-100", tab.Dialog);
+        await tab.Button("Save", tab.Dialog).ClickAsync();
+        await tab.SeeAsync("nothing would sell");
+
+        // The demo has no measured growth, so this leaves the forecasts of other tests as they are.
+        await tab.FillAsync("Growth over last year (%)", "0", tab.Dialog);
+        await tab.SubmitAsync();
+        await tab.SeeAsync("It was entered by", tab.Card("Growth"));
+
+        await tab.GoToAsync("/stock/accuracy");
+        await tab.SeeAsync("95.0%", tab.Card("Service level"));
+    }
 }

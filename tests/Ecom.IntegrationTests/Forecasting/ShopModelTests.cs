@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using Dapper;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -21,11 +22,17 @@ public sealed class ShopModelTests(Backends backends) : IClassFixture<Backends>
 
         var forecast = await shop.ForecastAsync("p-99", f => f.HistoryDays == 420);
 
-        Backtest[] all = [forecast.Backtest, .. forecast.OtherBacktests];
-        Assert.Equal(7, all.Length);
-        Assert.True(GetRmse("boosted-mean") < GetRmse("mean"));
+        Assert.Equal("shop-share", forecast.Backtest.Method);
+        var mean = Assert.Single(forecast.OtherBacktests);
 
-        double? GetRmse(string method) => all.Single(one => one.Method == method).Rmse;
+        using var pinned = await shop.Service.CreateClient("ops")
+            .PutAsJsonAsync("/v1/products/p-99/method", new { method = "boosted-mean" });
+
+        var boosted = await Eventually.ReadAsync(
+            () => shop.ReadAsync<Forecast>("/v1/products/p-99/forecast"),
+            one => one.Backtest.Method == "boosted-mean",
+            seconds: 480);
+        Assert.True(boosted.Backtest.Rmse < mean.Rmse);
     }
 
     // Every second product grows by a percent a day, the others shrink; all sold ten a day in the middle.

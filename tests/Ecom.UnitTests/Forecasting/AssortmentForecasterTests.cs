@@ -46,7 +46,7 @@ public sealed class AssortmentForecasterTests
         var prices = small.Prices with { Price = 100, Changes = [.. changes], Planned = [cut] };
         ProductHistory[] sizes = [small with { Prices = prices }, Sell("M", _ => 20, days: 140)];
         var all = sizes.Concat(Enumerable.Range(0, 20).Select(at => Sell($"{at}", _ => 50, days: 140)));
-        var known = await SharedModels.LearnAsync(all.ToAsyncEnumerable, _shop, _origin, 28, default);
+        var known = await SharedModels.LearnAsync(all.ToAsyncEnumerable, _shop, _origin, new(), default);
         var cleared = small with { Prices = prices with { Price = 50 }, IsRetired = true };
         var plan = new LaunchPlan(new Launch { Id = "new", FirstDay = _origin.AddDays(1), Replaces = "S" }, [cleared]);
 
@@ -69,7 +69,7 @@ public sealed class AssortmentForecasterTests
     {
         var others = Enumerable.Range(0, 5).SelectMany(number =>
             new[] { Sell("S", _ => 1), Sell("M", _ => 3) }.Select(one => one with { Group = $"g{number}" }));
-        var known = await SharedModels.LearnAsync(others.ToAsyncEnumerable, _shop, _origin, 28, default);
+        var known = await SharedModels.LearnAsync(others.ToAsyncEnumerable, _shop, _origin, new(), default);
         var launch = new LaunchRequest { Units = 560 }.ToLaunch("tee", _origin.AddDays(1));
         ProductHistory[] sizes = [Sell("S", _ => 0), Sell("M", _ => 0)];
 
@@ -149,7 +149,7 @@ public sealed class AssortmentForecasterTests
         var old = Sell("old", back => back < days ? 0 : _origin.AddDays(-back).Month == 2 ? 50 : 10, true, 800)
             with { Group = null, IsRetired = true };
         var steady = Enumerable.Range(0, 5).Select(at => Sell($"{at}", _ => 10, days: 800) with { Group = null });
-        var known = await SharedModels.LearnAsync(steady.Append(old).ToAsyncEnumerable, _shop, _origin, 28, default);
+        var known = await SharedModels.LearnAsync(steady.Append(old).ToAsyncEnumerable, _shop, _origin, new(), default);
         var launch = new Launch { Id = "tee", FirstDay = _origin.AddDays(1 - days), Replaces = "old" };
         var successor = Sell("new", _ => 10, days: days) with { Launch = new(launch, [old]) };
 
@@ -165,7 +165,7 @@ public sealed class AssortmentForecasterTests
     public async Task Quiet_weeks_before_the_season_leave_the_plan_in_place(int sold)
     {
         var old = Sell("old", back => _origin.AddDays(-back).Month is 10 or 11 ? 20 : 0, days: 800);
-        var known = await SharedModels.LearnAsync(new[] { old }.ToAsyncEnumerable, _shop, _origin, 28, default);
+        var known = await SharedModels.LearnAsync(new[] { old }.ToAsyncEnumerable, _shop, _origin, new(), default);
         var plan = new LaunchPlan(new Launch { Id = "new", FirstDay = _origin.AddDays(-89), Like = "old" }, [old]);
 
         var forecasts = Forecast([Sell("new", back => back % 2 == 0 ? sold : 0) with { Launch = plan }], known);

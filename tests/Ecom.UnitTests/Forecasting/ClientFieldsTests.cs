@@ -17,6 +17,8 @@ public sealed class ClientFieldsTests
     [
         (typeof(ForecastResponse), typeof(Ecom.Client.ProductForecast)),
         (typeof(OutlookResponse), typeof(Ecom.Client.YearOutlook)),
+        (typeof(ShopGrowth), typeof(Ecom.Client.ShopGrowth)),
+        (typeof(ServiceLevelReport), typeof(Ecom.Client.ServiceLevelReport)),
         (typeof(ReorderProposal), typeof(Ecom.Client.ReorderProposal)),
         (typeof(Supplier), typeof(Ecom.Client.ShopSupplier)),
         (typeof(SupplierRequest), typeof(Ecom.Client.SupplierTerms)),

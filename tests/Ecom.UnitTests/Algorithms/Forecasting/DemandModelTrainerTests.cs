@@ -6,6 +6,7 @@ namespace Ecom.UnitTests.Algorithms.Forecasting;
 /// <summary>Uses a shop in which half of the products grow by one percent a day and the others shrink.</summary>
 public sealed class DemandModelTrainerTests
 {
+    private const string Trees = "boosted-mean";
     private const int Products = 650;
     private const int Days = 220;
     private const int Horizon = 28;
@@ -22,7 +23,7 @@ public sealed class DemandModelTrainerTests
         foreach (var units in _products)
         {
             var (known, sold) = (Known(units), units[^Horizon..].Sum());
-            error += Math.Abs(model.GetForecaster(known)!.Forecast(known.Units, Horizon).Sum() - sold);
+            error += Math.Abs(model.GetForecaster(known, Trees)!.Forecast(known.Units, Horizon).Sum() - sold);
             errorOfMean += Math.Abs(DemandPlanner.Mean.Forecast(known.Units, Horizon).Sum() - sold);
         }
 
@@ -35,7 +36,8 @@ public sealed class DemandModelTrainerTests
         double[][] otherwise =
             [.. _products.Select(units => (double[])[.. units[..^40], .. units[^40..].Select(sold => 3 * sold)])];
         var product = Known(_products[0]);
-        var (learnt, other) = (Learn(_products).GetForecaster(product)!, Learn(otherwise).GetForecaster(product)!);
+        var learnt = Learn(_products).GetForecaster(product, Trees)!;
+        var other = Learn(otherwise).GetForecaster(product, Trees)!;
         var past = _products[0][..^60];
 
         Assert.Equal(learnt.Forecast(past, Horizon), other.Forecast(past, Horizon));
@@ -45,7 +47,7 @@ public sealed class DemandModelTrainerTests
     [Fact]
     public void Too_few_products_train_no_trees_and_even_fewer_no_shares()
     {
-        Assert.Equal("shop-share", Learn(_products[..100]).GetForecaster(Known(_products[0]))!.Name);
+        Assert.Equal("shop-share", Learn(_products[..100]).GetForecaster(Known(_products[0]), Trees)!.Name);
         Assert.Null(Learn(_products[..19]).GetForecaster(Known(_products[0])));
         Assert.Null(Learn(_products).GetForecaster(Known(new double[41 + Horizon])));
     }
@@ -70,7 +72,7 @@ public sealed class DemandModelTrainerTests
         var learnt = Learn([.. _products, .. begun]);
 
         Assert.Equal("new-product", learnt.GetForecaster(Known(new double[41 + Horizon]))!.Name);
-        Assert.Equal("boosted-mean", learnt.GetForecaster(Known(new double[42 + Horizon]))!.Name);
+        Assert.Equal("shop-share", learnt.GetForecaster(Known(new double[42 + Horizon]))!.Name);
     }
 
     [Fact]
@@ -79,7 +81,7 @@ public sealed class DemandModelTrainerTests
         double[][] steady =
             [.. Enumerable.Range(1, Products).Select(units => Enumerable.Repeat(1.0 * units, Days).ToArray())];
 
-        var learnt = Learn(steady).GetForecaster(Known(steady[2]))!;
+        var learnt = Learn(steady).GetForecaster(Known(steady[2]), Trees)!;
 
         Assert.Equal("shop-share", learnt.Name);
         Assert.Equal(84, learnt.Forecast(Known(steady[2]).Units, Horizon).Sum(), 9);

@@ -8,6 +8,7 @@ namespace Ecom.UnitTests.Algorithms.Forecasting;
 /// </summary>
 public sealed class OfferLearningTests
 {
+    private const string Trees = "boosted-mean";
     private const int Products = 400;
     private const int Days = 200;
     private const int Horizon = 28;
@@ -31,7 +32,7 @@ public sealed class OfferLearningTests
             var model = Learn(shop.Select(one => seen(one.Sold)));
             return shop.Sum(
                 one => Math.Abs(
-                    one.Expected - model.GetForecaster(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
+                    one.Expected - model.GetForecaster(seen(one.Sold), Trees)!.Forecast(one.Sold.Units, Horizon).Sum()));
         }
 
         var share = Error(sold => sold) / Error(sold => sold with { Offers = [] });
@@ -55,9 +56,9 @@ public sealed class OfferLearningTests
         var (model, other) = (Learn(shop), Learn(otherwise));
 
         Assert.All(Enumerable.Range(0, 20), product => Assert.Equal(
-            model.GetForecaster(shop[product])!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon),
-            other.GetForecaster(otherwise[product])!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon)));
-        Assert.Equal("boosted-mean", other.GetForecaster(otherwise[1])!.Name);
+            model.GetForecaster(shop[product], Trees)!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon),
+            other.GetForecaster(otherwise[product], Trees)!.Forecast(shop[product].Units.AsSpan(0, Known), Horizon)));
+        Assert.Equal("boosted-mean", other.GetForecaster(otherwise[1], Trees)!.Name);
     }
 
     [Fact]
@@ -67,7 +68,7 @@ public sealed class OfferLearningTests
         DemandHistory[] mixedUp =
             [.. plain.Select((one, at) => one with { Offers = CreateProduct("price", Products + at).Sold.Offers })];
 
-        var (without, with) = (Learn(plain).GetForecaster(plain[0])!, Learn(mixedUp).GetForecaster(mixedUp[0])!);
+        var (without, with) = (Learn(plain).GetForecaster(plain[0], Trees)!, Learn(mixedUp).GetForecaster(mixedUp[0], Trees)!);
 
         Assert.Equal("boosted-mean", with.Name);
         Assert.Equal(without.Forecast(plain[0].Units, Horizon), with.Forecast(plain[0].Units, Horizon));
