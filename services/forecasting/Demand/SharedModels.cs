@@ -123,11 +123,11 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
             Kind = new ProductKind(prices.Category, prices.Price),
             Offers =
             [
-                .. series.Days.Zip(past, (day, price) => new OfferDay(
+                .. series.Days.Select((day, at) => new OfferDay(
                     day,
-                    (float)(price.List * prices.Price ?? 0),
-                    (float)(1 - price.Promotion),
-                    shop.Events.On(day, prices.Category) is not null)),
+                    (float)(past[at].List * prices.Price ?? 0),
+                    (float)(1 - past[at].Promotion),
+                    shop.Events.On(day, prices.Category) is not null) { SoldOut = product.SoldOutOn(at) }),
             ],
         };
         return FindResponse(product) is { } response

@@ -67,6 +67,10 @@ internal sealed record ProductHistory(
     /// <summary>Returns whether a value of the series was filled in for a stock-out.</summary>
     public bool IsEstimate(int at) => Series.IsFilled is [_, ..] filled && filled[at];
 
+    /// <summary>Returns whether a value of the series is the last one before a stock-out.</summary>
+    public bool SoldOutOn(int at) => at + 1 < Series.Days.Length && !IsEstimate(at)
+        && (IsEstimate(at + 1) || Series.Days[at + 1] > Series.Days[at].AddDays(1));
+
     /// <summary>Returns the correction factor for a coming day, which is 1 if there is no correction.</summary>
     public double CorrectionOn(DateOnly day) =>
         Corrections.FirstOrDefault(one => one.FirstDay <= day && day <= one.LastDay)?.Factor ?? 1;

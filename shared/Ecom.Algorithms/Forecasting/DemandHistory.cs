@@ -68,4 +68,8 @@ public sealed record DemandHistory(double[] Units, double[] Orders, double[] Sho
 /// <param name="ListPrice">In the unit of all other prices; 0 if unknown.</param>
 /// <param name="Discount">Share of the list price that a promotion took off; 0 without one.</param>
 /// <param name="IsEvent">Whether it was a holiday or the day of another event.</param>
-public readonly record struct OfferDay(DateOnly Day, float ListPrice, float Discount, bool IsEvent);
+public readonly record struct OfferDay(DateOnly Day, float ListPrice, float Discount, bool IsEvent)
+{
+    /// <summary>Whether the stock ran out, so that demand was higher than sales.</summary>
+    public bool SoldOut { get; init; }
+}

@@ -111,7 +111,9 @@ public static class ServiceReplay
                     (Deliveries, _inTime, ranOut) = (Deliveries + 1, _inTime + (ranOut ? 0 : 1), false);
                 }
 
-                var demand = product.Units[first + day] * product.FactorOn(first + day);
+                // A day that really sold out lost about one more order. Without it, low stock would confirm itself.
+                var unseen = product.Offers.ElementAtOrDefault(first + day).SoldOut ? weeks[day / Week].Dispersion : 0;
+                var demand = (product.Units[first + day] * product.FactorOn(first + day)) + unseen;
                 ranOut |= demand >= stock + StockPath.MinUnits;
                 stock = Math.Max(0, stock - demand);
                 _unitDays += stock;

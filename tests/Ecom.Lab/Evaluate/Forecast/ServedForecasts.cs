@@ -37,7 +37,7 @@ internal sealed class ServedForecasts(ShopDemand shop, int threads, Cancellation
         ProductHistory[][] groups = [.. AssortmentForecaster.Divide(products).Where(active.Contains)];
         var sold = groups.SelectMany(group => group).Where(product => product.Series.Days.Length > 0);
         var known = await SharedModels.LearnAsync(
-            sold.ToAsyncEnumerable, shopDays, origin, _forecaster.EvaluatedDays, cancellation);
+            sold.ToAsyncEnumerable, shopDays, origin, _options, cancellation);
         var wanted = shop.Products.Where(isWanted ?? (_ => true)).Select(product => product.Id).ToHashSet();
         var forecasts = groups.Where(group => group.Any(product => wanted.Contains(product.Sales.ProductId)))
             .AsParallel().WithDegreeOfParallelism(Math.Min(threads, MaxThreads)).WithCancellation(cancellation)
