@@ -50,11 +50,11 @@ internal static class Composition
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ForecastStore>();
-        builder.Services.AddSingleton<RunQueue>();
+        builder.Services.AddSingleton<RunStore>();
         builder.Services.AddSingleton<ShopEstimateStore>().AddSingleton<PlannedGrowthStore>();
         builder.Services.AddSingleton<OutlookReader>();
         builder.Services.AddSingleton<OutlookScopeReader>().AddSingleton<KnownDaysReader>();
-        builder.Services.AddSingleton<ProductSearch>();
+        builder.Services.AddSingleton<SearchQuery>();
         builder.Services.AddSingleton<OutlookReport>();
         builder.Services.AddSingleton<ForecastRecordStore>();
         builder.Services.AddSingleton<ForecastWeekStore>();

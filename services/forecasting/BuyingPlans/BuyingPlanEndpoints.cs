@@ -100,7 +100,7 @@ internal static class BuyingPlanEndpoints
     private static async Task<Results<Ok<IReadOnlyList<ProductBuyingPlan>>, FileContentHttpResult, ValidationProblem>>
         GetBuyingPlanProducts(
         BuyingPlanner planner,
-        ProductSearch products,
+        SearchQuery products,
         SupplierStore suppliers,
         Shop shop,
         TimeProvider clock,

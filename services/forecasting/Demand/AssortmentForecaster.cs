@@ -1,6 +1,5 @@
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Histories;
-using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Variants;
 
 namespace Ecom.Forecasting.Demand;

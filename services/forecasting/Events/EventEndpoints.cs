@@ -92,7 +92,7 @@ internal static class EventEndpoints
         string eventId,
         EventRequest sent,
         EventStore events,
-        RunQueue runs,
+        RunStore runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -113,7 +113,7 @@ internal static class EventEndpoints
     }
 
     private static async Task<Results<NoContent, NotFound>> DeleteEvent(
-        string eventId, EventStore events, RunQueue runs, CancellationToken cancellation)
+        string eventId, EventStore events, RunStore runs, CancellationToken cancellation)
     {
         if (!await events.DeleteAsync(eventId, cancellation))
         {

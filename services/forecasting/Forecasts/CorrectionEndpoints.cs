@@ -54,7 +54,7 @@ internal static class CorrectionEndpoints
         string productId,
         CorrectionRequest sent,
         CorrectionStore corrections,
-        RunQueue runs,
+        RunStore runs,
         SalesStore sales,
         BundleStore bundles,
         Shop shop,
@@ -80,7 +80,7 @@ internal static class CorrectionEndpoints
     }
 
     private static async Task<Results<NoContent, NotFound>> DeleteCorrection(
-        Guid correctionId, CorrectionStore corrections, RunQueue runs, CancellationToken cancellation)
+        Guid correctionId, CorrectionStore corrections, RunStore runs, CancellationToken cancellation)
     {
         if (!await corrections.DeleteAsync(correctionId, cancellation))
         {

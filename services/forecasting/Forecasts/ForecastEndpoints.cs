@@ -134,11 +134,11 @@ internal static class ForecastEndpoints
     }
 
     private static async Task<Ok<IReadOnlyList<ForecastRun>>> GetForecastRuns(
-        RunQueue runs, CancellationToken cancellation) =>
+        RunStore runs, CancellationToken cancellation) =>
         TypedResults.Ok(await runs.ReadRunsAsync(20, cancellation));
 
     private static async Task<Accepted<ForecastRun>> PostForecastRun(
-        RunQueue runs, CancellationToken cancellation) =>
+        RunStore runs, CancellationToken cancellation) =>
         TypedResults.Accepted("/v1/forecast-runs", await runs.RequestRunAsync(cancellation));
 }
 

@@ -21,7 +21,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
           and (@category::text is null or {StockStore.InCategory})
           and (@change::text is null or @change = any(change_kinds)
                or (@change = '{DemandWarnings.Any}' and change_warning is not null))
-          and {ProductSearch.Matches}
+          and {SearchQuery.Matches}
         """;
 
     static ForecastStore()

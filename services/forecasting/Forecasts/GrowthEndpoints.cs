@@ -39,7 +39,7 @@ internal static class GrowthEndpoints
     private static async Task<Results<Ok<PlannedGrowth>, ValidationProblem>> PutGrowth(
         GrowthRequest sent,
         PlannedGrowthStore plans,
-        RunQueue runs,
+        RunStore runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -62,7 +62,7 @@ internal static class GrowthEndpoints
     }
 
     private static async Task<NoContent> DeleteGrowth(
-        PlannedGrowthStore plans, RunQueue runs, CancellationToken cancellation)
+        PlannedGrowthStore plans, RunStore runs, CancellationToken cancellation)
     {
         await plans.DeleteAsync(cancellation);
         await runs.RequestFreshRunAsync(cancellation);

@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Forecasts;
-using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;

@@ -74,7 +74,7 @@ internal static class LaunchEndpoints
         string id,
         LaunchRequest sent,
         LaunchStore launches,
-        RunQueue runs,
+        RunStore runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -95,7 +95,7 @@ internal static class LaunchEndpoints
     }
 
     private static async Task<Results<NoContent, NotFound>> DeleteLaunch(
-        string id, LaunchStore launches, RunQueue runs, CancellationToken cancellation)
+        string id, LaunchStore launches, RunStore runs, CancellationToken cancellation)
     {
         if (!await launches.DeleteAsync(id, cancellation))
         {

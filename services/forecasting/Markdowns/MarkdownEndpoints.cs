@@ -77,7 +77,7 @@ internal static class MarkdownEndpoints
         PricedProductReader products,
         MarkdownPlanner planner,
         PricePlanStore plans,
-        RunQueue runs,
+        RunStore runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)

@@ -7,7 +7,6 @@ using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Sheets;
 using Ecom.Forecasting.Suppliers;
-using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
@@ -83,7 +82,7 @@ internal static class PlanFileEndpoints
         HttpRequest request,
         PromotionStore promotions,
         BundleStore bundles,
-        RunQueue runs,
+        RunStore runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -99,7 +98,7 @@ internal static class PlanFileEndpoints
         CorrectionStore corrections,
         BundleStore bundles,
         SalesStore sales,
-        RunQueue runs,
+        RunStore runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -115,7 +114,7 @@ internal static class PlanFileEndpoints
     private static async Task<Ok<FileResponse>> PutEvents(
         HttpRequest request,
         EventStore events,
-        RunQueue runs,
+        RunStore runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
@@ -129,7 +128,7 @@ internal static class PlanFileEndpoints
     private static async Task<Ok<FileResponse>> PutPrices(
         HttpRequest request,
         PriceStore prices,
-        RunQueue runs,
+        RunStore runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -145,7 +144,7 @@ internal static class PlanFileEndpoints
         SupplyStore supplies,
         SalesStore sales,
         SupplierStore suppliers,
-        RunQueue runs,
+        RunStore runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -161,7 +160,7 @@ internal static class PlanFileEndpoints
     private static async Task<Ok<FileResponse>> PutSuppliers(
         HttpRequest request,
         SupplierStore suppliers,
-        RunQueue runs,
+        RunStore runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -174,7 +173,7 @@ internal static class PlanFileEndpoints
     }
 
     private static async Task<Ok<FileResponse>> RespondAsync(
-        PlanFile file, RunQueue runs, CancellationToken cancellation)
+        PlanFile file, RunStore runs, CancellationToken cancellation)
     {
         var response = file.ToResponse();
         if (response.Taken > 0)

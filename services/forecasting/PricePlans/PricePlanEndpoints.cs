@@ -93,7 +93,7 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
     }
 
     private async Task<Results<Ok<T>, NotFound, ProblemHttpResult>> CancelAsync(
-        Guid id, PricePlanStore plans, RunQueue runs, CancellationToken cancellation)
+        Guid id, PricePlanStore plans, RunStore runs, CancellationToken cancellation)
     {
         if (await plans.FindAsync(kind, id, cancellation) is not { } plan)
         {

@@ -51,7 +51,7 @@ internal static class PriceTestEndpoints
         PricedProductReader products,
         PriceTestPlanner planner,
         PricePlanStore plans,
-        RunQueue runs,
+        RunStore runs,
         ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)

@@ -1,5 +1,4 @@
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -54,7 +53,7 @@ internal static class AdviceEndpoints
         ListPriceAdvice(
         OfferReader offers,
         StockStore catalogue,
-        ProductSearch products,
+        SearchQuery products,
         Shop shop,
         [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,

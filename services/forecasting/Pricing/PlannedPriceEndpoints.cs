@@ -42,7 +42,7 @@ internal static class PlannedPriceEndpoints
         DateOnly firstDay,
         PriceRequest sent,
         PriceStore prices,
-        RunQueue runs,
+        RunStore runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -64,7 +64,7 @@ internal static class PlannedPriceEndpoints
         string productId,
         DateOnly firstDay,
         PriceStore prices,
-        RunQueue runs,
+        RunStore runs,
         CancellationToken cancellation)
     {
         if (!await prices.DeletePastAsync(productId, firstDay, cancellation)
@@ -80,7 +80,7 @@ internal static class PlannedPriceEndpoints
     private static async Task<Results<Ok<PlannedPrice[]>, ValidationProblem>> PlanPrices(
         PricesRequest sent,
         PriceStore prices,
-        RunQueue runs,
+        RunStore runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,

@@ -1,5 +1,3 @@
-using Ecom.Forecasting.Prices;
-
 namespace Ecom.Forecasting.Pricing;
 
 /// <summary>Advice for a product, or for the variants of a group that share a price.</summary>

@@ -68,7 +68,7 @@ internal static class PromotionEndpoints
         string promotionId,
         PromotionRequest sent,
         PromotionStore promotions,
-        RunQueue runs,
+        RunStore runs,
         BundleStore bundles,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -91,7 +91,7 @@ internal static class PromotionEndpoints
     }
 
     private static async Task<Results<NoContent, NotFound>> DeletePromotion(
-        string promotionId, PromotionStore promotions, RunQueue runs, CancellationToken cancellation)
+        string promotionId, PromotionStore promotions, RunStore runs, CancellationToken cancellation)
     {
         if (!await promotions.DeleteAsync(promotionId, cancellation))
         {

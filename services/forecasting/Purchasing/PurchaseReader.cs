@@ -141,7 +141,7 @@ internal sealed class PurchaseReader(
         const string Search = $"""
             (search_form(number) {TextSearch.HasAllWords} or header_id in (
                 select header_id {Lines} left join products using (product_id)
-                where search_form(concat_ws(' ', {ProductSearch.Text}, article_number)) {TextSearch.HasAllWords}))
+                where search_form(concat_ws(' ', {SearchQuery.Text}, article_number)) {TextSearch.HasAllWords}))
             """;
 
         string[] conditions =

@@ -24,7 +24,7 @@ internal sealed partial class ForecastJob(
     ShopModelCache learning,
     ForecastUpdates updates,
     ForecastStore forecasts,
-    RunQueue runs,
+    RunStore runs,
     ShopEstimateStore estimates,
     ForecastRecordStore records,
     ForecastWeekStore weeks,

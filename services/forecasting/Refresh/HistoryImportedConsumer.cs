@@ -5,7 +5,7 @@ using MassTransit;
 namespace Ecom.Forecasting.Refresh;
 
 /// <summary>Requests forecasts from the complete history. A duplicate only causes another run.</summary>
-internal sealed class HistoryImportedConsumer(RunQueue runs) : IConsumer<HistoryImported>
+internal sealed class HistoryImportedConsumer(RunStore runs) : IConsumer<HistoryImported>
 {
     public Task Consume(ConsumeContext<HistoryImported> context) =>
         runs.RequestFreshRunAsync(context.CancellationToken);

@@ -11,7 +11,7 @@ namespace Ecom.Forecasting.Refresh;
 /// Stores a product's price, stock, availability, group and parts. The highest version wins, so it is idempotent.
 /// </summary>
 internal sealed class ProductChangedConsumer(
-    StockStore stock, AssortmentStore assortment, BundleStore bundles, RunQueue runs)
+    StockStore stock, AssortmentStore assortment, BundleStore bundles, RunStore runs)
     : IConsumer<ProductChanged>
 {
     public async Task Consume(ConsumeContext<ProductChanged> context)

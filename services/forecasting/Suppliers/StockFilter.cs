@@ -9,7 +9,7 @@ internal sealed record StockFilter(
     /// <summary>The SQL condition for the state, supplier and search text.</summary>
     public const string Matches = $"""
         (@State is null or state = @State) and (@Supplier is null or supplier = @Supplier)
-        and {ProductSearch.Matches}
+        and {SearchQuery.Matches}
         """;
 
     /// <summary>The category of a stock level, including its subcategories.</summary>

@@ -50,7 +50,7 @@ internal static class SupplierEndpoints
         string supplierId,
         SupplierRequest sent,
         SupplierStore suppliers,
-        RunQueue runs,
+        RunStore runs,
         Shop shop,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -86,7 +86,7 @@ internal static class SupplierEndpoints
     }
 
     private static async Task<Results<NoContent, NotFound, ProblemHttpResult>> DeleteSupplier(
-        string supplierId, SupplierStore suppliers, RunQueue runs, CancellationToken cancellation)
+        string supplierId, SupplierStore suppliers, RunStore runs, CancellationToken cancellation)
     {
         if (await suppliers.FindAsync(supplierId, cancellation) is null)
         {

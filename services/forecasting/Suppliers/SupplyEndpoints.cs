@@ -64,7 +64,7 @@ internal static class SupplyEndpoints
         SupplyRequest sent,
         SupplyStore supplies,
         SupplierStore suppliers,
-        RunQueue runs,
+        RunStore runs,
         IOptions<ForecastingOptions> options,
         Shop shop,
         ClaimsPrincipal user,

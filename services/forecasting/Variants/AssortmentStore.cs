@@ -62,7 +62,7 @@ internal sealed class AssortmentStore(NpgsqlDataSource database, Shop shop, Time
                 product.Version,
                 product.Group,
                 product.GroupName,
-                Keywords = ProductSearch.GetKeywords(product),
+                Keywords = SearchQuery.GetKeywords(product),
                 Options = product.Options is { } options ? JsonSerializer.Serialize(options) : null,
                 Locations = product.StockByLocation is { } stock ? JsonSerializer.Serialize(stock) : null,
             },

@@ -14,7 +14,7 @@ internal sealed class GroupReader(NpgsqlDataSource database, TimeProvider clock)
         from products left join forecasts using (product_id)
         where group_id is not null and not is_bundle and {StockStore.OnSale}
         group by group_id
-        having bool_or({ProductSearch.Matches})
+        having bool_or({SearchQuery.Matches})
         """;
 
     /// <summary>Returns a page of groups, those with the most demand first.</summary>

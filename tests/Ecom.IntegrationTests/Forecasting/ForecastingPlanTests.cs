@@ -229,8 +229,8 @@ public sealed partial class ForecastingPlanTests(Backends backends)
     [Fact]
     public async Task A_run_reads_the_sales_of_its_next_products_only()
     {
-        await AssertCheapAsync<RunQueue>(store => store.ReadRunsAsync(1, default));
-        await AssertCheapAsync<RunQueue>(store => store.RequestRunAsync(default));
+        await AssertCheapAsync<RunStore>(store => store.ReadRunsAsync(1, default));
+        await AssertCheapAsync<RunStore>(store => store.RequestRunAsync(default));
         await AssertCheapAsync<ForecastStore>(store => store.FindLastRunAsync(default));
         var window = new SalesWindow(_today.AddDays(-730), _today.AddDays(-180), _today.AddDays(-1), _today, 1);
 

@@ -26,7 +26,7 @@ public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
         await services.GetRequiredService<NpgsqlDataSource>()
             .ExecuteAsync(EndImmediately, null, CancellationToken.None);
 
-        var run = await services.GetRequiredService<RunQueue>().RequestRunAsync(CancellationToken.None);
+        var run = await services.GetRequiredService<RunStore>().RequestRunAsync(CancellationToken.None);
 
         Assert.Equal(1, await shop.CountAsync($"forecast_runs where run_id = {run.RunId}"));
     }

@@ -52,7 +52,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3);
         await Shop.ForecastAsync("tea", f => f.ReorderPoint < 30);
         await Shop.PassAsync(0);
-        var store = Shop.Service.Services.GetRequiredService<RunQueue>();
+        var store = Shop.Service.Services.GetRequiredService<RunStore>();
         var runs = await Shop.CountAsync("forecast_runs");
 
         await store.RequestRunAsync(CancellationToken.None);

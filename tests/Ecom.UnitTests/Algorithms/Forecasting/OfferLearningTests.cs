@@ -32,7 +32,8 @@ public sealed class OfferLearningTests
             var model = Learn(shop.Select(one => seen(one.Sold)));
             return shop.Sum(
                 one => Math.Abs(
-                    one.Expected - model.GetForecaster(seen(one.Sold), Trees)!.Forecast(one.Sold.Units, Horizon).Sum()));
+                    one.Expected
+                    - model.GetForecaster(seen(one.Sold), Trees)!.Forecast(one.Sold.Units, Horizon).Sum()));
         }
 
         var share = Error(sold => sold) / Error(sold => sold with { Offers = [] });
@@ -68,7 +69,8 @@ public sealed class OfferLearningTests
         DemandHistory[] mixedUp =
             [.. plain.Select((one, at) => one with { Offers = CreateProduct("price", Products + at).Sold.Offers })];
 
-        var (without, with) = (Learn(plain).GetForecaster(plain[0], Trees)!, Learn(mixedUp).GetForecaster(mixedUp[0], Trees)!);
+        var (without, with) =
+            (Learn(plain).GetForecaster(plain[0], Trees)!, Learn(mixedUp).GetForecaster(mixedUp[0], Trees)!);
 
         Assert.Equal("boosted-mean", with.Name);
         Assert.Equal(without.Forecast(plain[0].Units, Horizon), with.Forecast(plain[0].Units, Horizon));

@@ -5,7 +5,7 @@ using Npgsql;
 namespace Ecom.Forecasting.Sales;
 
 /// <summary>Finds products by the words that find them in the catalogue.</summary>
-internal sealed class ProductSearch(NpgsqlDataSource database)
+internal sealed class SearchQuery(NpgsqlDataSource database)
 {
     /// <summary>An SQL expression on a row of <c>products</c>: the text that is searched.</summary>
     public const string Text = """

@@ -5,7 +5,7 @@ using Npgsql;
 namespace Ecom.Forecasting.Runs;
 
 /// <summary>Requests and lists the forecast runs in the table <c>forecast_runs</c>.</summary>
-internal sealed class RunQueue(NpgsqlDataSource database)
+internal sealed class RunStore(NpgsqlDataSource database)
 {
     // A single statement, so that a request is not lost if a run ends concurrently.
     private const string Queue = """
