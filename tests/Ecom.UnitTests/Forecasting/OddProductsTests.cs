@@ -80,7 +80,7 @@ public sealed class OddProductsTests
         var series = DemandSeries.From(sales, [], shop.Lines, _origin, 1_100);
         var tree = Sell("tree") with { Sales = sales, Series = series };
         var known = await SharedModels.LearnAsync(
-            Enumerable.Repeat(tree, 4).ToAsyncEnumerable, shop, _origin, 47, default);
+            Enumerable.Repeat(tree, 4).ToAsyncEnumerable, shop, _origin, new(), default);
         var star = Sell("star") with { Series = new([2], [2], [2], [_origin.AddDays(1)]) };
 
         var forecast = _single.Forecast(star, shop, known, _origin, _now);
@@ -119,7 +119,7 @@ public sealed class OddProductsTests
             .. sales.Select((one, n) => CreateProduct(random, one, shop) with { Group = n < 6 ? $"g{n / 2}" : null }),
         ];
         var known = await SharedModels.LearnAsync(
-            products.Where(one => one.Series.Days.Length > 0).ToAsyncEnumerable, shop, _origin, 47, default);
+            products.Where(one => one.Series.Days.Length > 0).ToAsyncEnumerable, shop, _origin, new(), default);
         foreach (var (at, source) in new[] { (14, products[..2]), (15, products[8..9]) })
         {
             var first = _origin.AddDays(Pick(random, -360, -30, 0, 1, 700));
