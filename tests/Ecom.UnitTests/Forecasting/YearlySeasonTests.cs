@@ -60,12 +60,13 @@ public sealed class YearlySeasonTests
     }
 
     [Theory]
-    [InlineData(365)]
-    [InlineData(800)]
-    public async Task A_growing_shop_keeps_its_season(int days)
+    [InlineData(365, 1)]
+    [InlineData(800, 1.5)]
+    public async Task A_growing_shop_keeps_its_season(int days, double continued)
     {
+        // Sales doubled each year. One year cannot show that, and at most 50% is continued.
         var shop = new SeasonalShop(_origin, days)
-            .Add("gift", day => 4 * Advent(day) * Math.Pow(0.5, Math.Max(0, Ago(day)) / 365.0), 10);
+            .Add("gift", day => 4 * Advent(day) * Math.Pow(Ago(day) > 0 ? 2 : continued, -Ago(day) / 365.0), 10);
 
         (await shop.ForecastAsync()).AssertYear("gift", 0.25);
     }

@@ -14,8 +14,8 @@ public sealed class ServedForecastsTests
     {
         (Func<int, double> Rate, string Change, double Next)[] cases =
         [
-            (ago => ago < 14 ? 20 : 4, "rise", 20),
-            (ago => ago < 14 ? 2 : 15, "fall", 2),
+            (ago => ago < 14 ? 20 : 4, "rise,year", 20),
+            (ago => ago < 14 ? 2 : 15, "fall,year", 2),
             (ago => ago is >= 4 and < 45 ? 0 : 10, "stock_out", 10),
             (ago => ago % 365 is >= 10 and < 38 ? 25 : 5, "", 5),
             (ago => ago % 365 is >= 20 and < 220 ? 0 : 10, "", 10),
