@@ -54,7 +54,7 @@ public sealed class PeopleTests(DemoShop shop)
         await admin.Button("Remove", admin.Row(_email)).ClickAsync();
         await admin.FillAsync("Reason", "Left the company", admin.Dialog);
         await admin.SubmitAsync();
-        await admin.SeeAsync("No people found");
+        await admin.SeeAsync("Nothing in this list matches");
     }
 
     [Fact]

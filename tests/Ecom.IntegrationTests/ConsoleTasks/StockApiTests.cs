@@ -110,6 +110,7 @@ public sealed class StockApiTests(DemoShop shop)
             ($"/v1/promotions/{id}", new { discount = 0.2, firstDay = day, lastDay = day, products = new[] { id } }),
             ($"{product}/prices/{day}", new { price = 300 }),
             ($"{product}/method", new { method = "theta" }),
+            ("/v1/growth", new { rate = 0.001 }),
         })
         {
             await _planner.PutAsync(Service, path, body);
