@@ -21,8 +21,10 @@ internal sealed class LongRunLevel
 
     private readonly double _level;
     private readonly double _weight;
+    private readonly double _lastMonth;
 
-    private LongRunLevel(double level, double weight) => (_level, _weight) = (level, weight);
+    private LongRunLevel(double level, double weight, double lastMonth) =>
+        (_level, _weight, _lastMonth) = (level, weight, lastMonth);
 
     /// <returns>Null if the history is too short.</returns>
     public static LongRunLevel? Estimate(DemandHistory product, double dispersion)
@@ -46,7 +48,8 @@ internal sealed class LongRunLevel
         }
 
         var recentUnits = Math.Max(1, sum.Rate * days.Total(days.Length - RecentDays).Exposure);
-        return new(sum.Rate, dispersion / (dispersion + (ChangeVariance * recentUnits)));
+        var lastMonth = days.Total(days.Length - (4 * Week)).Rate;
+        return new(sum.Rate, dispersion / (dispersion + (ChangeVariance * recentUnits)), lastMonth);
     }
 
     /// <summary>Extends a forecast to all days that have a factor. Any trend ends at the horizon.</summary>
@@ -58,7 +61,10 @@ internal sealed class LongRunLevel
     {
         var (units, week) = (new float[factors?.Length ?? point.Length], point[^Math.Min(Week, point.Length)..]);
         var near = week.Average();
-        var distant = Math.Clamp(target?._level ?? near, near / MaxRatio, near * MaxRatio);
+
+        // A falling trend can end near zero although the product still sells.
+        var max = Math.Max(near * MaxRatio, target?._lastMonth ?? 0);
+        var distant = Math.Clamp(target?._level ?? near, near / MaxRatio, max);
         for (var day = 0; day < units.Length; day++)
         {
             units[day] = (float)((day < point.Length ? point[day] : GetUsual(day)) * (factors?[day] ?? 1));

@@ -28,12 +28,12 @@ public sealed class ForecastPageTests(DemoShop shop)
     {
         await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/forecast");
         await tab.Button("Change growth").ClickAsync();
-        await tab.FillAsync("Growth over last year (%)", "-100", tab.Dialog);
+        await tab.FillAsync("Growth over last year", "-100", tab.Dialog);
         await tab.Button("Save", tab.Dialog).ClickAsync();
         await tab.SeeAsync("nothing would sell");
 
         // The demo has no measured growth, so this leaves the forecasts of other tests as they are.
-        await tab.FillAsync("Growth over last year (%)", "0", tab.Dialog);
+        await tab.FillAsync("Growth over last year", "0", tab.Dialog);
         await tab.SubmitAsync();
         await tab.SeeAsync("It was entered by", tab.Card("Growth"));
 

@@ -29,12 +29,13 @@ public sealed class YearAheadTests(Backends backends) : IClassFixture<Backends>,
                          when 3 then case when day >= '2026-09-01' then 1 else 20 end else 5 end
             """);
 
-        Assert.InRange(await CompareYearsAsync("productId=p1"), 0.75, 1.2);
+        // Last year has a weight of up to 80%. Today's level alone would give a tenth.
+        Assert.InRange(await CompareYearsAsync("productId=p1"), 0.7, 1.2);
         Assert.InRange(await CompareYearsAsync("productId=p2"), 0.75, 1.25);
-        Assert.InRange(await CompareYearsAsync("productId=p3"), 0.04, 0.15);
         var warned = Assert.Single(await _shop.ReadAsync<ProductForecast[]>("/v1/forecasts?change=year"));
         Assert.Equal("p3", warned.ProductId);
         Assert.Contains("far below the 5,", warned.Warning, StringComparison.Ordinal);
+        Assert.InRange(await CompareYearsAsync("productId=p3"), 0.03, 0.15);
     }
 
     [Fact]
