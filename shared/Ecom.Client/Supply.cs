@@ -78,11 +78,13 @@ public sealed record ShopSupplier(
     /// <summary>The minimum value of an order, in minor units of the supplier's currency.</summary>
     public long? MinimumOrderValue { get; init; }
 
-    /// <summary>The weekdays on which it takes orders, such as monday. An empty list means all.</summary>
-    public IReadOnlyList<string>? OrderDays { get; init; }
+    // Empty lists become null, so that suppliers without a calendar compare by value.
 
-    /// <summary>Its holidays, which do not count as lead time.</summary>
-    public IReadOnlyList<ClosedPeriod>? ClosedPeriods { get; init; }
+    /// <summary>The weekdays on which it takes orders, such as monday. Null means all.</summary>
+    public IReadOnlyList<string>? OrderDays { get; init => field = value is [] ? null : value; }
+
+    /// <summary>Its holidays, which do not count as lead time. Null means none.</summary>
+    public IReadOnlyList<ClosedPeriod>? ClosedPeriods { get; init => field = value is [] ? null : value; }
 }
 
 /// <summary>

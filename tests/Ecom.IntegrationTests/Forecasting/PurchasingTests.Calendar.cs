@@ -49,8 +49,9 @@ public sealed partial class PurchasingTests
         await shop.UploadAsync("suppliers", $"Supplier,Order days,Closed periods\nloom,{cells}");
 
         var saved = await _api.GetSuppliersAsync().SingleAsync(one => one.SupplierId == "loom");
-        Assert.Equal(orderDays, string.Join(' ', saved.OrderDays!));
-        Assert.Equal(closedDays, saved.ClosedPeriods!.Sum(one => one.LastDay.DayNumber - one.FirstDay.DayNumber + 1));
+        Assert.Equal(orderDays, string.Join(' ', saved.OrderDays ?? []));
+        var periods = saved.ClosedPeriods ?? [];
+        Assert.Equal(closedDays, periods.Sum(one => one.LastDay.DayNumber - one.FirstDay.DayNumber + 1));
     }
 
     [Theory]
