@@ -30,7 +30,7 @@ internal static class PlannedPriceEndpoints
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/planned-prices", PlanPrices)
             .WithName(nameof(PlanPrices))
-            .WithBodyLimit(BodyLimits.Bulk)
+            .WithBodyLimit(2 * BodyLimits.MiB)
             .WithSummary("Plans the list prices of many products, for example to accept price advice.")
             .WithDescription($"A request has up to {MaxPrices} prices. If one is invalid, none is saved. Each replaces "
                 + "the planned price of the same product and day, so the request can be repeated.")

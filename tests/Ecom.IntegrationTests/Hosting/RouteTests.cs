@@ -92,6 +92,7 @@ public sealed class RouteTests
     [InlineData("feature-store", "POST", "/v1/training-sets", 29_000_000)]
     [InlineData("forecasting", "PUT", "/v1/promotions/sale", 10_000 * 620)]
     [InlineData("forecasting", "POST", "/v1/market-prices", 1_000 * 2_000)]
+    [InlineData("forecasting", "POST", "/v1/planned-prices", 2_000 * 620)]
     [InlineData("forecasting", "PUT", "/v1/corrections", 29_000_000, "text/csv")]
     [InlineData("recommendation", "POST", "/v1/rules", 4 * 200 * 620)]
     [InlineData("fraud", "POST", "/v1/rules", 500 * 1_000)]
