@@ -15,6 +15,10 @@ internal sealed class ConsoleOptions
     [Range(1, 90)]
     public int RetentionDays { get; init; } = 3;
 
+    /// <summary>The disk space for spans. Beyond it, the oldest days are deleted early. The default is 1,024.</summary>
+    [Range(1, 1_000_000)]
+    public int MaxTraceMegabytes { get; init; } = 1_024;
+
     /// <summary>The maximum size of an OTLP request in bytes, after decompression. The default is 4 MiB.</summary>
     [Range(1_024, 64 * 1_024 * 1_024)]
     public int MaxOtlpBytes { get; init; } = 4 * 1_024 * 1_024;

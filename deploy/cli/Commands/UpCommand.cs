@@ -12,8 +12,7 @@ internal static class UpCommand
     {
         var sampleRatio = new Option<double?>("--sample-ratio")
         {
-            Description = "Share of new traces to sample, 0 to 1. Default: all traces, up to five per second "
-                + "for each service.",
+            Description = "Share of new traces to sample, 0 to 1. Default: orders, payments and a few others.",
         };
         var docker = new Option<bool>("--docker")
         {

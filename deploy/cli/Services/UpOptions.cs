@@ -6,7 +6,7 @@ internal sealed record UpOptions
     /// <summary>Whether the servers run as Docker containers.</summary>
     public bool Docker { get; init; }
 
-    /// <summary>The share of new traces that are sampled, from 0 to 1; null for a few per second per service.</summary>
+    /// <summary>The share of new traces that are sampled, from 0 to 1; null for the default sampling.</summary>
     public double? SampleRatio { get; init; }
 
     /// <summary>Whether the services are already built.</summary>

@@ -134,6 +134,17 @@ internal static class OtlpEndpoints
             }
 
             var bytes = buffer.GetBuffer().AsSpan(0, (int)buffer.Length);
+            var maxItems = maxBytes / OtlpItems.MinBytes;
+            var items = isJson
+                ? OtlpItems.CountJson(bytes)
+                : OtlpItems.CountProtobuf(buffer.GetBuffer(), bytes.Length, new T().Descriptor);
+            if (items > maxItems)
+            {
+                return (null, Problem(
+                    StatusCodes.Status413PayloadTooLarge,
+                    $"At most {maxItems} spans, records and attributes; send smaller batches."));
+            }
+
             return (isJson ? OtlpJson.Parse<T>(bytes) : parser.ParseFrom(bytes), null);
         }
         catch (Exception error) when (error is InvalidProtocolBufferException or InvalidDataException)

@@ -4,12 +4,12 @@ using OpenTelemetry;
 namespace Ecom.Console.Traces;
 
 /// <summary>
-/// Deletes telemetry older than the retention period, at startup and every hour. It is safe to run on several replicas.
+/// Deletes telemetry beyond its retention period or size limit, every minute. It is safe to run on several replicas.
 /// </summary>
 internal sealed partial class Pruning(
     SpanStore store, IOptions<ConsoleOptions> options, TimeProvider clock, ILogger<Pruning> logger) : BackgroundService
 {
-    private static readonly TimeSpan _interval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan _interval = TimeSpan.FromMinutes(1);
 
     /// <summary>
     /// Returns the first UTC day that is retained. With 3 days of retention, that is three days before today.
@@ -26,6 +26,11 @@ internal sealed partial class Pruning(
             {
                 var days = await store.PruneAsync(OldestRetained(clock, options.Value), stoppingToken);
                 LogPruned(days);
+                var megabytes = options.Value.MaxTraceMegabytes;
+                if (await store.TrimAsync(megabytes * 1_024L * 1_024, stoppingToken) is > 0 and var emptied)
+                {
+                    LogTrimmed(megabytes, emptied);
+                }
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {
@@ -43,6 +48,11 @@ internal sealed partial class Pruning(
     [LoggerMessage(Level = LogLevel.Debug, Message = "{Days} days of spans dropped")]
     private partial void LogPruned(int days);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Old telemetry could not be dropped; trying again in an hour")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Traces exceeded Console:MaxTraceMegabytes ({Megabytes}), so {Days} days were deleted early")]
+    private partial void LogTrimmed(int megabytes, int days);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Old telemetry could not be dropped; trying again later")]
     private partial void LogFailed(Exception error);
 }

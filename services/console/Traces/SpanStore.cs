@@ -117,4 +117,34 @@ internal sealed class SpanStore(NpgsqlDataSource database)
             cancellation);
         return dropped.Count;
     }
+
+    /// <summary>Empties the oldest days, and today if necessary, until spans and their indexes fit.</summary>
+    /// <returns>The number of days emptied.</returns>
+    public async Task<int> TrimAsync(long maxBytes, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select day::text from (
+                select day, sum(pg_total_relation_size(day)) over (order by day::text desc) as bytes_since
+                from pg_partition_tree('spans') as days (day) where isleaf and pg_relation_size(day) > 0) sizes
+            where bytes_since > @maxBytes
+            order by 1
+            """;
+
+        var emptied = 0;
+        foreach (var day in await database.QueryAsync<string>(Sql, new { maxBytes }, cancellation))
+        {
+            try
+            {
+                await database.ExecuteAsync(
+                    $"do $$ begin lock table {day} nowait; truncate {day}; end $$", null, cancellation);
+                emptied++;
+            }
+            catch (PostgresException inUse) when (inUse.SqlState == PostgresErrorCodes.LockNotAvailable)
+            {
+                // Waiting would abort a backup, so the next run tries again.
+            }
+        }
+
+        return emptied;
+    }
 }

@@ -123,11 +123,13 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
     public static IAsyncEnumerable<RecordedMessage> EntityMessagesAsync(
         NpgsqlConnection connection, EntityKind kind, IReadOnlyList<string> ids, CancellationToken cancellation)
     {
+        // The features of devices and addresses count only payments, so their indexes hold nothing else.
+        var onlyPayments = kind is EntityKind.Device or EntityKind.Ip ? "and kind = 'PaymentAttempted'" : "";
         var command = new NpgsqlCommand(
             $"""
             select {EventRow.Columns}
             from shop_events
-            where {EventRow.GetColumn(kind)} = any($1)
+            where {EventRow.GetColumn(kind)} = any($1) {onlyPayments}
             order by message_id, at, id, line
             """,
             connection);

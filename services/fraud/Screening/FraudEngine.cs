@@ -7,6 +7,7 @@ using Ecom.Fraud.Features;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
+using Ecom.Hosting.Telemetry;
 using Ecom.Messaging;
 
 namespace Ecom.Fraud.Screening;
@@ -40,6 +41,7 @@ internal sealed class FraudEngine
     private readonly RedisFallback _fallback;
     private readonly CurrentRules _rules;
     private readonly CurrentModels _models;
+    private readonly SalesTraces _traces;
     private readonly TimeProvider _clock;
     private readonly MessageBatcher<PendingPayment> _fromBus;
     private readonly MessageBatcher<PendingPayment> _byRequest;
@@ -51,10 +53,11 @@ internal sealed class FraudEngine
         RedisFallback fallback,
         CurrentRules rules,
         CurrentModels models,
+        SalesTraces traces,
         TimeProvider clock)
     {
         (_store, _writer, _features, _rules, _models, _clock) = (store, writer, features, rules, models, clock);
-        _fallback = fallback;
+        (_fallback, _traces) = (fallback, traces);
         _fromBus = Groups(concurrencyThreshold: MaxGroupSize);
         _byRequest = Groups(concurrencyThreshold: 1);
 
@@ -125,8 +128,13 @@ internal sealed class FraudEngine
         return pending.Decision;
     }
 
-    private static Activity? StartSpan(PaymentAttempted payment)
+    private Activity? StartSpan(PaymentAttempted payment)
     {
+        if (!payment.Backfill)
+        {
+            _traces.Keep();
+        }
+
         var span = Telemetry.Source.StartActivity("assess payment");
         span?.SetTag("ecom.payment.id", payment.PaymentId);
         span?.SetTag("ecom.order.id", payment.OrderId);

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Ecom.Contracts.Catalogue;
 using Ecom.Hosting.Keys;
+using Ecom.Hosting.Telemetry;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Products;
 using Ecom.Shops.Cleaning;
@@ -21,14 +22,11 @@ internal sealed class Intake(
     EventWriter writer,
     RequestBodies bodies,
     ApiKeys keys,
+    SalesTraces traces,
     IOptions<IngestionOptions> options,
     TimeProvider clock)
 {
     private const int BusySeconds = 1;
-
-    // Each event creates dozens of spans across the services, so a trace that starts here covers only the first events
-    // of a batch.
-    private const int TracedEvents = 10;
 
     public ReadEvent ReadEvent(ReadOnlyMemory<byte> json, Receipt receipt) => events.Read(json, receipt);
 
@@ -75,15 +73,16 @@ internal sealed class Intake(
         };
         var rest = Activity.Current is { HasRemoteParent: true } ? receipt : receipt with { TraceParent = null };
         var received = batch.Events
-            .Select((json, i) => read(json, i < TracedEvents ? receipt : rest))
+            .Select((json, i) => read(json, i < EventTraces.MaxEvents ? receipt : rest))
             .ToArray();
+        traces.Follow(received, (at, trace) => read(batch.Events[at], receipt with { TraceParent = trace }));
         if (await WriteAsync(received) is not { } outcomes)
         {
             return IngestionProblems.Busy(context, "Too many requests wait to be written.", BusySeconds);
         }
 
         IngestionTelemetry.Received(outcomes);
-        BusinessIds.Tag(Activity.Current, received);
+        EventTraces.Tag(Activity.Current, received);
         return TypedResults.Accepted((string?)null, BatchResponse.From(received, outcomes));
     }
 
@@ -107,7 +106,10 @@ internal sealed class Intake(
             return IngestionProblems.Malformed(error.Message);
         }
 
-        return await WriteOneAsync(context, read(body, NewReceipt(context, sentAt: null)));
+        var receipt = NewReceipt(context, sentAt: null);
+        ReadEvent[] received = [read(body, receipt)];
+        traces.Follow(received, (_, trace) => read(body, receipt with { TraceParent = trace }));
+        return await WriteOneAsync(context, received[0]);
     }
 
     /// <summary>
@@ -145,7 +147,7 @@ internal sealed class Intake(
         }
 
         IngestionTelemetry.Received(outcomes);
-        BusinessIds.Tag(Activity.Current, [received]);
+        EventTraces.Tag(Activity.Current, [received]);
         var result = EventResult.From(received, outcomes[0]);
         return outcomes[0].Status == OutcomeStatus.Rejected
             ? IngestionProblems.Rejected(result with { EventId = received.Replay?.RejectionId ?? result.EventId })

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using Ecom.Hosting.Telemetry;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Products;
 using Ecom.Messaging;
@@ -14,10 +16,12 @@ internal sealed class LocalIntake(
     ProductReader products,
     EventWriter writer,
     OutboxMonitor outbox,
+    SalesTraces traces,
     IOptions<IngestionOptions> options,
     TimeProvider clock)
 {
     private static readonly TimeSpan _retryDelay = TimeSpan.FromMilliseconds(100);
+    private static readonly ActivitySource _source = new("Ecom.Ingestion");
 
     /// <summary>Writes events. Message ids are deduplicated per <paramref name="client"/>.</summary>
     public Task<BatchResponse> WriteEventsAsync(
@@ -52,6 +56,9 @@ internal sealed class LocalIntake(
             {
                 var receipt = new Receipt(client, EventClock.ToMicrosecond(clock.GetUtcNow()));
                 var received = json.Select(item => read(item, receipt)).ToArray();
+                using var span = received.Any(EventTraces.IsLiveSale) ? _source.StartActivity("receive sales") : null;
+                traces.Follow(received, (at, trace) => read(json[at], receipt with { TraceParent = trace }));
+                EventTraces.Tag(span, received);
 
                 // Queued events are written in any case, so the caller must learn their outcome.
                 if (await writer.WriteAsync(received, CancellationToken.None) is { } outcomes)

@@ -6,6 +6,7 @@ using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Imports;
 using Ecom.Ingestion.Orders;
+using Ecom.Ingestion.RawLog;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
@@ -74,7 +75,8 @@ internal sealed record CustomerResponse(
         [.. export.Events.Select(e => JsonSerializer.SerializeToElement(
             new
             {
-                e.EventId, e.Kind, e.OccurredAt, e.ReceivedAt, Body = JsonSerializer.Deserialize<JsonElement>(e.Body),
+                e.EventId, e.Kind, e.OccurredAt, e.ReceivedAt,
+                Body = JsonElement.Parse(LogBody.ToPublished(e.Kind, e.Body)),
             },
             JsonSerializerOptions.Web))],
         export.Contact);

@@ -16,14 +16,8 @@ internal static class LogEndpoints
     private const int MaxMessageEvents = 100;
     private const int MaxEvents = 10_000;
 
-    private static readonly Dictionary<string, string> _types = new Type[]
-    {
-        typeof(OrderPlaced), typeof(OrderCancelled), typeof(OrderRefunded), typeof(PaymentAttempted),
-        typeof(PaymentDisputed), typeof(ProductChanged), typeof(CustomerIdentified), typeof(OrderChanged),
-    }.ToDictionary(type => type.Name, type => type.FullName!);
-
     private static readonly string[] _interactions = Enum.GetNames<InteractionKind>();
-    private static readonly string[] _kinds = [.. _types.Keys, .. _interactions];
+    private static readonly string[] _kinds = [.. LogBody.MessageTypes.Keys, .. _interactions];
 
     public static void MapLog(this IEndpointRouteBuilder app)
     {
@@ -127,7 +121,7 @@ internal static class LogEndpoints
                 if (rows[i] is { LinkMessageId: { } linkId, LinkBody: { } link })
                 {
                     StartMessage(writer, linkId, typeof(CustomerIdentified).FullName!);
-                    writer.WriteRawValue(link, skipInputValidation: true);
+                    LogBody.WritePublished(writer, nameof(CustomerIdentified), link);
                     writer.WriteEndObject();
                 }
             }
@@ -142,10 +136,10 @@ internal static class LogEndpoints
 
     private static void WriteMessage(Utf8JsonWriter writer, List<LogRow> rows, int start, int end)
     {
-        if (_types.TryGetValue(rows[start].Kind, out var type))
+        if (LogBody.MessageTypes.TryGetValue(rows[start].Kind, out var type))
         {
-            StartMessage(writer, rows[start].BusMessageId, type);
-            writer.WriteRawValue(rows[start].Body!, skipInputValidation: true);
+            StartMessage(writer, rows[start].BusMessageId, type.FullName!);
+            LogBody.WritePublished(writer, rows[start].Kind, rows[start].Body!);
         }
         else
         {
@@ -160,7 +154,7 @@ internal static class LogEndpoints
             {
                 if (rows[i].Body is { } body)
                 {
-                    writer.WriteRawValue(body, skipInputValidation: true);
+                    LogBody.WritePublished(writer, rows[i].Kind, body);
                 }
             }
 

@@ -44,7 +44,7 @@ internal static class LogWriter
             await WriteTextAsync(import, read.AnonymousId, cancellation);
             await import.WriteAsync(read.Backfill, NpgsqlDbType.Boolean, cancellation);
             await import.WriteAsync(busMessageId, NpgsqlDbType.Uuid, cancellation);
-            await import.WriteAsync(entry.Json, NpgsqlDbType.Text, cancellation);
+            await import.WriteAsync(LogBody.ToStored(message), NpgsqlDbType.Text, cancellation);
             if (link is null)
             {
                 await import.WriteNullAsync(cancellation);
@@ -53,7 +53,7 @@ internal static class LogWriter
             else
             {
                 await import.WriteAsync(link.EventId, NpgsqlDbType.Uuid, cancellation);
-                await import.WriteAsync(Outbox.Serialize(link), NpgsqlDbType.Text, cancellation);
+                await import.WriteAsync(LogBody.ToStored(link), NpgsqlDbType.Text, cancellation);
             }
         }
 
@@ -96,6 +96,6 @@ internal static class LogWriter
 /// </param>
 internal sealed record LogEntry(ReadEvent Read, object Message, Guid BusMessageId, CustomerIdentified? Link)
 {
-    /// <summary>The message as UTF-8 JSON.</summary>
+    /// <summary>The message as it is published.</summary>
     public byte[] Json { get; } = Outbox.Serialize(Message);
 }

@@ -23,16 +23,6 @@ internal sealed class RepublishStore(NpgsqlDataSource database, Outbox outbox, I
     private const int PageSize = 2_000;
     private const string InPage = "transaction_id > @Position::text::xid8 and transaction_id <= @last::text::xid8";
 
-    // An event of any other kind is an interaction.
-    private static readonly Dictionary<string, Type> _messageTypes = new[]
-        {
-            typeof(OrderPlaced), typeof(OrderCancelled), typeof(OrderChanged), typeof(OrderRefunded),
-            typeof(ProductChanged), typeof(PaymentAttempted), typeof(PaymentDisputed), typeof(CustomerIdentified),
-        }
-        .Select(type => (type.Name, type))
-        .Append((nameof(CustomEvent), typeof(CustomEventsRecorded)))
-        .ToDictionary();
-
     /// <summary>Selects the part of the log that the inboxes remember. Older messages could count twice.</summary>
     public Task RecoverAsync(Restore restore, CancellationToken cancellation) => restore.Connection.ExecuteAsync(
         """
@@ -102,7 +92,9 @@ internal sealed class RepublishStore(NpgsqlDataSource database, Outbox outbox, I
         {
             var rows = await connection.QueryLogAsync<(Guid Id, string Kind, string Body)>(
                 BuildQuery("sent.body", "= any(@ids)"), new { progress.Position, last, ids }, cancellation);
-            var messages = rows.GroupBy(row => (row.Id, Type: GetMessageType(row.Kind)), row => row.Body)
+            var messages = rows
+                .GroupBy(
+                    row => (row.Id, Type: GetMessageType(row.Kind)), row => LogBody.ToPublished(row.Kind, row.Body))
                 .Select(bodies => ToMessage(bodies.Key.Id, bodies.Key.Type, bodies));
             await outbox.AddAsync(connection, [.. messages], cancellation);
             await transaction.CommitAsync(cancellation);
@@ -119,8 +111,8 @@ internal sealed class RepublishStore(NpgsqlDataSource database, Outbox outbox, I
         order by transaction_id, position
         """;
 
-    private static Type GetMessageType(string kind) =>
-        _messageTypes.GetValueOrDefault(kind, typeof(InteractionsRecorded));
+    private static Type GetMessageType(string kind) => LogBody.MessageTypes.GetValueOrDefault(
+        kind, kind == nameof(CustomEvent) ? typeof(CustomEventsRecorded) : typeof(InteractionsRecorded));
 
     private static OutboxMessage ToMessage(Guid id, Type type, IEnumerable<string> bodies) =>
         new(id, type, Encoding.UTF8.GetBytes(type.Name switch

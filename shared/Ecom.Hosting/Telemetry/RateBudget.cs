@@ -1,21 +1,22 @@
 namespace Ecom.Hosting.Telemetry;
 
 /// <summary>
-/// A thread-safe rate limiter that allows a number of operations per second, which may all come in one burst.
+/// A thread-safe rate limiter that allows a number of operations per period, which may all come in one burst.
 /// </summary>
-internal sealed class RateBudget(int perSecond, TimeProvider clock)
+internal sealed class RateBudget(int count, TimeProvider clock, int periodSeconds = 1)
 {
+    private readonly long _period = clock.TimestampFrequency * periodSeconds;
     private long _reservedUntil;
 
-    // Each operation reserves its share of a second, and reservations reach at most one second ahead.
+    // Each operation reserves its share of the period, and reservations reach at most one period ahead.
     public bool TryTake()
     {
         var now = clock.GetTimestamp();
         while (true)
         {
             var reserved = Volatile.Read(ref _reservedUntil);
-            var next = Math.Max(reserved, now) + (clock.TimestampFrequency / perSecond);
-            if (next - now > clock.TimestampFrequency)
+            var next = Math.Max(reserved, now) + (_period / count);
+            if (next - now > _period)
             {
                 return false;
             }

@@ -44,6 +44,8 @@ internal static class TelemetryExtensions
 
         builder.Services.AddSingleton(services => new LateSpans(
             services.GetRequiredService<IOptions<TelemetryOptions>>(), TimeProvider.System));
+        builder.Services.AddSingleton(services => new SalesTraces(
+            services.GetRequiredService<IOptions<TelemetryOptions>>(), TimeProvider.System));
         AddLogging(builder);
         var telemetry = builder.Services.AddOpenTelemetry()
             .ConfigureResource(resource => resource.AddService($"ecom-{service}", serviceNamespace: "ecom"))

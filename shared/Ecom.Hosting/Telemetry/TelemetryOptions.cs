@@ -17,7 +17,7 @@ public sealed class TelemetryOptions
 
     /// <summary>
     /// The fraction of new traces to sample, from 0 to 1, without a rate limit. A caller's sampling decision always
-    /// wins. If it is not set, up to <see cref="RateLimitedSampler.MaxPerSecond"/> new traces per second are sampled.
+    /// wins. If it is not set, orders, payments and a few other traces are sampled.
     /// </summary>
     [Range(0.0, 1.0)]
     public double? SampleRatio { get; init; }

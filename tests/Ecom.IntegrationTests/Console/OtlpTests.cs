@@ -208,6 +208,56 @@ public sealed class OtlpTests(ConsoleFixture console) : IClassFixture<ConsoleFix
     }
 
     [Fact]
+    public async Task Beyond_the_size_limit_the_oldest_day_is_deleted_unless_a_backup_reads_it()
+    {
+        using var client = console.Host.CreateClient(Scopes.Admin);
+        var store = console.Host.Services.GetRequiredService<SpanStore>();
+        var day = DateTimeOffset.UtcNow.AddDays(-2);
+        var ((old, oldId), (young, youngId)) = (NewExport(day), NewExport(DateTimeOffset.UtcNow));
+        await PostAsync(client, "/v1/traces", old.ToByteArray());
+        await PostAsync(client, "/v1/traces", young.ToByteArray());
+        await ReadTraceAsync(client, youngId, spans: 1);
+        await using var backup = new NpgsqlConnection(console.Database.ConnectionString + ";Pooling=false");
+        await backup.OpenAsync();
+        await backup.ExecuteAsync(
+            """
+            insert into spans (
+                trace_id, span_id, service, scope, name, kind, started_at, duration_us, status, attributes)
+            select 'large', n, 's', 's', repeat('x', 1500), 1, @day, 1, 0, '{}' from generate_series(1, 30000) n
+            """,
+            new { day });
+
+        Assert.Equal(0, await store.TrimAsync(100_000_000, default));
+        await backup.ExecuteAsync("begin; lock table spans in access share mode");
+        Assert.Equal(0, await store.TrimAsync(40_000_000, default));
+        await backup.ExecuteAsync("commit");
+        await Eventually.BeTrueAsync(async () =>
+        {
+            await store.TrimAsync(40_000_000, default);
+            using var response = await client.GetAsync($"/v1/traces/{oldId}");
+            return response.StatusCode == HttpStatusCode.NotFound;
+        });
+        await ReadTraceAsync(client, youngId, spans: 1);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_small_export_of_too_many_items_is_rejected(bool isJson)
+    {
+        using var client = console.Host.CreateClient(Scopes.Ingest);
+        var export = NewExport(DateTimeOffset.UtcNow).Export;
+        export.ResourceSpans[0].ScopeSpans[0].Spans.AddRange(Enumerable.Repeat(new Span(), 300_000));
+
+        using HttpContent content =
+            isJson ? new StringContent($"{export}", null, "application/json") : Content(export.ToByteArray());
+        using var response = await client.PostAsync("/v1/traces", content);
+
+        Assert.Equal(HttpStatusCode.RequestEntityTooLarge, response.StatusCode);
+        Assert.Contains("At most 262144 spans", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Queue_overflow_is_dropped_and_reported()
     {
         await using var small = await console.StartAsync(new Dictionary<string, string?>

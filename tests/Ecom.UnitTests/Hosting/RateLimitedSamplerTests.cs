@@ -13,35 +13,24 @@ public sealed class RateLimitedSamplerTests
     public RateLimitedSamplerTests() => _sampler = new RateLimitedSampler(_clock);
 
     [Fact]
-    public void A_quiet_service_keeps_every_trace()
-    {
-        for (var request = 0; request < 100; request++)
-        {
-            Assert.True(IsKept(ActivityKind.Server));
-            _clock.Advance(TimeSpan.FromMilliseconds(200));
-        }
-    }
-
-    [Fact]
-    public void A_busy_service_keeps_a_few_a_second()
+    public void A_request_each_second_leaves_ten_traces_at_first_and_then_ten_an_hour()
     {
         var kept = 0;
-        for (var millisecond = 0; millisecond < 10_000; millisecond++)
+        for (var second = 0; second <= 2 * 3_600; second++)
         {
             kept += IsKept(ActivityKind.Server) ? 1 : 0;
-            _clock.Advance(TimeSpan.FromMilliseconds(1));
+            _clock.Advance(TimeSpan.FromSeconds(1));
         }
 
-        Assert.InRange(kept, 10 * RateLimitedSampler.MaxPerSecond, 11 * RateLimitedSampler.MaxPerSecond);
+        Assert.Equal(30, kept);
     }
 
     [Fact]
-    public void Polling_starts_no_trace_and_uses_no_budget()
+    public void Polling_starts_no_trace_and_messages_do_not_use_up_those_of_jobs()
     {
-        Assert.All(Enumerable.Range(0, 100), _ => Assert.False(IsKept(ActivityKind.Client)));
-        Assert.All(
-            Enumerable.Range(0, RateLimitedSampler.MaxPerSecond), _ => Assert.True(IsKept(ActivityKind.Internal)));
-        Assert.False(IsKept(ActivityKind.Internal));
+        Assert.False(IsKept(ActivityKind.Client));
+        Assert.Equal(10, Enumerable.Range(0, 100).Count(_ => IsKept(ActivityKind.Consumer)));
+        Assert.True(IsKept(ActivityKind.Internal));
     }
 
     private bool IsKept(ActivityKind kind) => _sampler

@@ -4,14 +4,31 @@ using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
+using Ecom.Hosting.Telemetry;
 using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Events;
 
-/// <summary>Tags a request's span with the ids in its events, so that its trace can be found by any of them.</summary>
-internal static class BusinessIds
+/// <summary>Chooses the events that a trace follows, and makes the trace searchable by their ids.</summary>
+internal static class EventTraces
 {
+    /// <summary>Each event creates dozens of spans, so a trace that starts here follows only a few.</summary>
+    public const int MaxEvents = 10;
+
     private const int MaxIdsPerKind = 64;
+
+    public static bool IsLiveSale(ReadEvent read) => !read.Backfill && (GetOrder(read) ?? GetPayment(read)) is not null;
+
+    /// <summary>Keeps the current trace if there are orders or payments, and reads them again as part of it.</summary>
+    public static void Follow(this SalesTraces traces, ReadEvent[] events, Func<int, string, ReadEvent> readInTrace)
+    {
+        int[] untraced = [.. Enumerable.Range(0, events.Length)
+            .Where(at => events[at].TraceParent is null && IsLiveSale(events[at])).Take(MaxEvents)];
+        if (untraced.Length > 0 && traces.Keep() is { } traceParent)
+        {
+            Array.ForEach(untraced, at => events[at] = readInTrace(at, traceParent));
+        }
+    }
 
     public static void Tag(Activity? span, IReadOnlyCollection<ReadEvent> events)
     {
