@@ -55,8 +55,7 @@ internal sealed partial class EventBacklog(
         }
 
         var isInterrupted = _checkedAt is not { } last || clock.GetElapsedTime(last) > _maxGap + settleTime;
-        var isBusy = isInterrupted || _writes.Any(write => clock.GetElapsedTime(write.Value) > _maxWriteTime)
-            || !await AreQueuesEmptyAsync(cancellation);
+        var isBusy = isInterrupted || await IsBusyAsync(cancellation);
         _checkedAt = clock.GetTimestamp();
         if (isBusy || _wasBusy)
         {
@@ -68,6 +67,11 @@ internal sealed partial class EventBacklog(
         _waitingSince = null;
         return false;
     }
+
+    /// <summary>Returns whether messages wait in the queues or for a slow write right now.</summary>
+    public async Task<bool> IsBusyAsync(CancellationToken cancellation) =>
+        _writes.Any(write => clock.GetElapsedTime(write.Value) > _maxWriteTime)
+        || !await AreQueuesEmptyAsync(cancellation);
 
     private async Task<bool> AreQueuesEmptyAsync(CancellationToken cancellation)
     {

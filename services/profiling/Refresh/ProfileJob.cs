@@ -2,6 +2,7 @@ using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Audiences.Calendar;
 using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Behaviour;
+using Ecom.Profiling.Events;
 using Ecom.Profiling.Profiles;
 using Ecom.Profiling.Replenishment;
 using Ecom.Profiling.Segments;
@@ -29,6 +30,7 @@ internal sealed class ProfileJob(
     ReplenishmentStore replenishments,
     InterestStore interests,
     ScoringPass scoring,
+    EventBacklog backlog,
     IOptions<ProfilingOptions> options,
     TimeProvider clock,
     Leases leases,
@@ -78,8 +80,7 @@ internal sealed class ProfileJob(
         }
 
         await repair.CheckAsync(cancellation);
-        var isImportDone = await customers.IsImportDoneAsync(
-            options.Value.ImportPause, _maxImportWait, cancellation);
+        var isImportDone = await IsImportDoneAsync(cancellation);
         if (isImportDone != false)
         {
             await AgeAsync(cancellation);
@@ -96,6 +97,15 @@ internal sealed class ProfileJob(
         }
 
         return added is not null;
+    }
+
+    // On a busy server, the gap between two batches can be longer than the pause that ends an import.
+    private async Task<bool?> IsImportDoneAsync(CancellationToken cancellation)
+    {
+        var hasPaused = await customers.IsImportDoneAsync(options.Value.ImportPause, _maxImportWait, cancellation);
+        return hasPaused == true && await backlog.IsBusyAsync(cancellation)
+            ? await customers.IsImportDoneAsync(pause: _maxImportWait, _maxImportWait, cancellation)
+            : hasPaused;
     }
 
     // A pass over all customers takes minutes in a large shop, so live changes are processed between its batches.

@@ -8,8 +8,7 @@ namespace Ecom.Recommendation.Visitors;
 
 /// <summary>
 /// Merges the history of browsers into their owners. The table <c>identities</c> holds each browser's newest sign-in,
-/// and its row is locked during a merge. Messages are written in batches that contain each browser and customer at most
-/// once.
+/// and its row is locked during a merge. A batch merges each browser once, however many sign-ins it has.
 /// </summary>
 internal sealed class BrowserLinkStore
 {
@@ -82,8 +81,7 @@ internal sealed class BrowserLinkStore
     {
         _database = database;
         _erased = erased;
-        _groups = new MessageBatcher<BrowserLink>(
-            MaxMessages, WriteBatchAsync, link => [GetKey(link.Browser), GetKey(link.Customer)]);
+        _groups = new MessageBatcher<BrowserLink>(MaxMessages, WriteBatchAsync);
     }
 
     /// <summary>Records a sign-in and merges the browser's history into its owners.</summary>
@@ -163,7 +161,8 @@ internal sealed class BrowserLinkStore
         if (links.Length > 0)
         {
             await LinkAsync(connection, links, cancellation);
-            var changed = await MergeAsync(connection, [.. links.Select(link => link.Browser)], cancellation);
+            string[] browsers = [.. links.Select(link => link.Browser).Distinct()];
+            var changed = await MergeAsync(connection, browsers, cancellation);
             foreach (var link in links)
             {
                 link.Changed = [.. changed.Where(one => one.Browser == link.Browser).Select(one => one.Visitor)];
@@ -178,9 +177,9 @@ internal sealed class BrowserLinkStore
     {
         const string Sql = """
             insert into identities as old (anonymous_id, customer_id, identified_at)
-            select browser, customer, date_trunc('milliseconds', at)
+            select distinct on (browser) browser, customer, date_trunc('milliseconds', at) as identified_at
             from unnest(@AnonymousIds, @CustomerIds, @Times) as link (browser, customer, at)
-            order by browser
+            order by browser, identified_at desc, customer desc
             on conflict (anonymous_id) do update
             set customer_id = excluded.customer_id, identified_at = greatest(old.identified_at, excluded.identified_at),
                 updated_at = now()
@@ -233,8 +232,6 @@ internal sealed class BrowserLinkStore
         changed.UnionWith(await connection.QueryAsync<(string, string)>(OrdersAndSearches, parameters, cancellation));
         return changed;
     }
-
-    private static long GetKey(string visitor) => visitor.GetHashCode(StringComparison.Ordinal);
 
     private sealed record BrowserLink(InboxEntry Entry, string CustomerId, string AnonymousId, DateTimeOffset At)
     {

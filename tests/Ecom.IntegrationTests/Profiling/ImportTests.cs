@@ -1,5 +1,8 @@
+using Ecom.Profiling.Events;
+using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
@@ -34,6 +37,28 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
 
         // Once each, or twice if the machine stalled for longer than the import pause.
         Assert.InRange(AssignedCustomers, Customers, 2 * Customers);
+    }
+
+    [Fact]
+    public async Task An_import_has_not_ended_while_a_batch_is_still_being_written()
+    {
+        await PublishAsync(Order("o0", "first", Now));
+        await SettleAsync();
+        await JobCycle.RunAsync<ProfileJob>(Service);
+        var (backlog, slowBatch) = (Service.Services.GetRequiredService<EventBacklog>(), new TaskCompletionSource());
+        await Eventually.BeTrueAsync(async () => !await backlog.IsBusyAsync(default));
+        var writing = backlog.TrackAsync(slowBatch.Task);
+        await Eventually.BeTrueAsync(() => backlog.IsBusyAsync(default));
+
+        await PublishAsync(Order("o1", "imported", Now, backfill: true));
+        await Eventually.BeTrueAsync(async () =>
+            await CountAsync($"changed_customers where imported_at < now() - interval '{ImportPause}'") > 0);
+        await JobCycle.RunAsync<ProfileJob>(Service);
+        Assert.Equal(0, await CountAsync("profiles where customer_id = 'imported'"));
+
+        slowBatch.SetResult();
+        await writing;
+        await Eventually.BeTrueAsync(async () => await CountAsync("profiles where customer_id = 'imported'") == 1);
     }
 
     private int AssignedCustomers => Assigned.Sum(message => message.Customers.Count);

@@ -13,6 +13,11 @@ public sealed class FeaturesPageTests
         Guard.Holds(Differences(Repository.Read("docs/reference/features.md"), _rows));
 
     [Fact]
+    public void Features_of_devices_and_addresses_count_only_payments_because_nothing_else_is_indexed() => Assert.All(
+        ShopFeatures.Set.Definitions.Where(feature => feature.Entity is EntityKind.Device or EntityKind.Ip),
+        feature => Assert.Equal([ShopEventKind.PaymentAttempted], feature.Events));
+
+    [Fact]
     public void A_complete_page_passes() => Assert.Empty(Differences($"## List\n{string.Join('\n', _rows)}", _rows));
 
     [Fact]

@@ -25,7 +25,9 @@ public sealed class SalesTracesTests
 
         for (var sale = 0; sale < 8; sale++)
         {
-            var caller = hasCaller ? ExportedSpans.CreateParent(ActivityTraceId.CreateRandom(), sampled: false) : null;
+            var caller = hasCaller
+                ? new ActivityContext(ActivityTraceId.CreateRandom(), ActivitySpanId.CreateRandom(), 0, isRemote: true)
+                : default;
             using var request = source.StartActivity("request", ActivityKind.Server, caller)!;
             var traceParent = traces.Keep();
             source.StartActivity("write")?.Dispose();
