@@ -6,6 +6,7 @@ using Ecom.Console.Health;
 using Ecom.Console.Keys;
 using Ecom.Console.Layout;
 using Ecom.Console.Metrics;
+using Ecom.Console.Notifications;
 using Ecom.Console.Otlp;
 using Ecom.Console.People;
 using Ecom.Console.Products;
@@ -55,6 +56,7 @@ internal static class Composition
         builder.Services.AddSingleton<MetricStore>();
         builder.Services.AddHosted<SamplingJob>();
 
+        builder.AddNotifications();
         builder.Services.AddSingleton<DemoStore>();
         builder.Services.AddSingleton<SampleShopStore>();
         builder.AddSessions();
@@ -75,6 +77,7 @@ internal static class Composition
         app.MapSessions();
         app.MapPeople();
         app.MapDemo();
+        app.MapNotifications();
         app.MapSampleShop();
         app.MapStorefront();
         TokenIssuer.MapPublicKey(app);

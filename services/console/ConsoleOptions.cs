@@ -1,5 +1,7 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.Console.Notifications;
 using Ecom.Console.Sessions;
+using Ecom.Webhooks;
 
 namespace Ecom.Console;
 
@@ -51,4 +53,10 @@ internal sealed class ConsoleOptions
 
     /// <summary>The provider for single sign-on.</summary>
     public OidcOptions Oidc { get; init; } = new();
+
+    /// <summary>The shop's SMTP server.</summary>
+    public MailOptions Mail { get; init; } = new();
+
+    /// <summary>The addresses that chat channels may have.</summary>
+    public WebhookOptions Webhooks { get; init; } = new();
 }

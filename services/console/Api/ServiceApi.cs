@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using System.Security.Claims;
 using Ecom.Console.Sessions;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Audit;
@@ -20,7 +21,7 @@ public sealed class ServiceApi
 
     private readonly IHttpClientFactory _clients;
     private readonly IConfiguration _configuration;
-    private readonly CurrentUser _user;
+    private readonly Func<Task<ClaimsPrincipal>> _getUser;
     private readonly TokenIssuer _tokens;
     private readonly TimeProvider _clock;
     private DateTimeOffset _readAt;
@@ -32,10 +33,19 @@ public sealed class ServiceApi
         TokenIssuer tokens,
         NavigationManager navigation,
         TimeProvider clock)
-    {
-        (_clients, _configuration, _user, _tokens, _clock) = (clients, configuration, user, tokens, clock);
-        _readAt = clock.GetUtcNow();
+        : this(clients, configuration, user.RequireAsync, tokens, clock) =>
         navigation.LocationChanged += (_, _) => _readAt = clock.GetUtcNow();
+
+    /// <summary>Calls the services for a user who has no browser tab.</summary>
+    internal ServiceApi(
+        IHttpClientFactory clients,
+        IConfiguration configuration,
+        Func<Task<ClaimsPrincipal>> getUser,
+        TokenIssuer tokens,
+        TimeProvider clock)
+    {
+        (_clients, _configuration, _getUser, _tokens, _clock) = (clients, configuration, getUser, tokens, clock);
+        _readAt = clock.GetUtcNow();
     }
 
     /// <summary>Raised when the data on the page may be out of date.</summary>
@@ -126,7 +136,7 @@ public sealed class ServiceApi
     {
         var address = _configuration[$"Services:{resource.Service.Replace("-", "", StringComparison.Ordinal)}"]
             ?? throw ApiException.Unavailable(resource.Service);
-        var token = await _tokens.CreateAsync(await _user.RequireAsync(), resource.Service, cancellation);
+        var token = await _tokens.CreateAsync(await _getUser(), resource.Service, cancellation);
         var request = new HttpRequestMessage(method, new Uri($"{address.TrimEnd('/')}/{resource.Path}", _exactPath));
         request.Headers.Add(ConsoleTokens.Header, token);
         if (resource.IsEdit ?? (method == HttpMethod.Put || method == HttpMethod.Patch))

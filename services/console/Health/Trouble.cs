@@ -17,10 +17,14 @@ public sealed record Trouble(Tone Tone, string Title, string Advice, (string Tex
         ["rebuild"] = ("A rebuild is running", "It finishes by itself."),
         ["warm-up"] = ("A service is starting", "This takes at most ten seconds."),
         ["jobs"] = ("Background work is failing", "It is retried within two minutes."),
+        ["notifications"] = ("Notifications are not being delivered", "See Settings > Notifications."),
         ["currency"] = ("The currency differs from the stored amounts", "Restore the shop's currency setting."),
         ["lightgbm"] = ("LightGBM cannot be loaded", "Install libgomp1, and restart the service."),
         ["libtorch"] = ("LibTorch cannot be loaded", "Read the cause in the error of a training run of vae."),
     };
+
+    /// <summary>Names the cause for as long as it lasts. It is null if nobody needs to be notified.</summary>
+    public string? Incident { get; init; }
 
     /// <summary>Lists what is wrong, the most serious first. A cause that services share appears once.</summary>
     public static IReadOnlyList<Trouble> Find(IReadOnlyList<ServiceHealth> services, long rejectedEvents)
@@ -52,7 +56,10 @@ public sealed record Trouble(Tone Tone, string Title, string Advice, (string Tex
             Tone.Bad,
             $"{Format.Words(health.Service)} does not respond",
             "It restarts by itself after a crash. If it stays down, read its log with "
-            + $"“./ecom logs {health.Service}” or “docker compose logs {health.Service}”."),
+            + $"“./ecom logs {health.Service}” or “docker compose logs {health.Service}”.")
+        {
+            Incident = $"down:{health.Service}",
+        },
         ServiceState.NotConfigured => new(
             Tone.Warning,
             $"{Format.Words(health.Service)} is not configured",
@@ -68,7 +75,10 @@ public sealed record Trouble(Tone Tone, string Title, string Advice, (string Tex
             check.Name is "rebuild" or "warm-up" ? Tone.Info : check.IsUnhealthy ? Tone.Bad : Tone.Warning,
             title,
             $"{string.Join(", ", services.Select(Format.Words))}: {check.Description?.TrimEnd('.') ?? title}. {advice}",
-            check.Name == "jobs" ? ("See errors", "/traces?failed=true") : null);
+            check.Name == "jobs" ? ("See errors", "/traces?failed=true") : null)
+        {
+            Incident = check.Name == "jobs" ? $"jobs:{check.Description}" : check.Name,
+        };
     }
 
     private static IEnumerable<Trouble> FindInQueues(ServiceHealth health)
@@ -80,7 +90,10 @@ public sealed record Trouble(Tone Tone, string Title, string Advice, (string Tex
                 Tone.Bad,
                 $"{name} has {Format.Count(failed, "failed message")}",
                 "Fix the cause, and replay within seven days.",
-                ("Review messages", $"/system/messages?service={health.Service}"));
+                ("Review messages", $"/system/messages?service={health.Service}"))
+            {
+                Incident = $"messages:{health.Service}",
+            };
         }
 
         if (health.Queues.Sum(queue => queue.DelaySeconds is null ? 0 : queue.Messages) is > 0 and var retried)

@@ -105,6 +105,7 @@ internal static class Sections
             new("Shop", "/settings", Access.Admin),
             new("People", "/settings/people", Access.Admin),
             new("API keys", "/settings/keys", Access.Admin),
+            new("Notifications", "/settings/notifications", Access.Admin),
             new("Webhooks", "/settings/webhooks", Access.Admin),
             new("Look-ups", "/settings/lookups", Access.Fraud) { Group = "Fraud screening" },
             new("Alert delivery", "/settings/alert-delivery", Access.Fraud) { Group = "Fraud screening" },

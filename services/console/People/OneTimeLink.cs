@@ -7,6 +7,9 @@ public sealed record OneTimeLink(string Path, DateTimeOffset ExpiresAt)
 {
     /// <summary>The complete link, or null if the console has no public address.</summary>
     public string? Url { get; init; }
+
+    /// <summary>Whether Ecom also sends the link to the person by e-mail.</summary>
+    public bool Emailed { get; init; }
 }
 
 /// <summary>Whom a link is for, and whether it still works. An unknown link is for nobody.</summary>

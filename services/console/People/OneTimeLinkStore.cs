@@ -28,12 +28,16 @@ internal sealed class OneTimeLinkStore(NpgsqlDataSource database, IOptions<Proxy
 
     /// <summary>Adds a link in the connection's transaction. It replaces the person's previous link.</summary>
     public async Task<OneTimeLink> AddAsync(
-        NpgsqlConnection connection, string? email, byte[]? keyHash, CancellationToken cancellation)
+        NpgsqlConnection connection,
+        string? email,
+        byte[]? keyHash,
+        CancellationToken cancellation,
+        TimeSpan? passwordLifetime = null)
     {
         var (token, now) = (RandomNumberGenerator.GetHexString(48, lowercase: true), clock.GetUtcNow());
         var link = email is null
             ? new OneTimeLink($"/login/link?token={token}", now + _signInLifetime)
-            : new OneTimeLink($"/login/password?token={token}", now + _passwordLifetime);
+            : new OneTimeLink($"/login/password?token={token}", now + (passwordLifetime ?? _passwordLifetime));
         await connection.ExecuteAsync(
             """
             delete from one_time_links where email is null and expires_at < @now - interval '30 days';

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Security.Claims;
+using Ecom.Console.Notifications;
 using Ecom.Console.Sessions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -22,7 +23,7 @@ internal static class PeopleEndpoints
             .WithSummary("Lists the people who use the console.");
         api.MapPost("/people", InvitePerson).WithName(nameof(InvitePerson)).Audited().ProducesErrors(409)
             .WithSummary("Invites a person.")
-            .WithDescription("Ecom sends no e-mail, so pass the link on yourself. It works once, within seven days.");
+            .WithDescription("Unless `emailed` is true, pass the link on yourself. It works once, within seven days.");
         api.MapPatch("/people/{email}", ChangePerson).WithName(nameof(ChangePerson)).Audited().ProducesErrors(404, 409)
             .WithSummary("Changes a person's roles, or disables or enables the person.");
         api.MapDelete("/people/{email}", RemovePerson).WithName(nameof(RemovePerson)).Audited().ProducesErrors(404, 409)
@@ -61,7 +62,7 @@ internal static class PeopleEndpoints
     }
 
     private static async Task<Results<Ok<OneTimeLink>, ValidationProblem, ProblemHttpResult>> InvitePerson(
-        InvitationRequest request, PersonStore store, CancellationToken cancellation)
+        InvitationRequest request, PersonStore store, PasswordMailStore mail, CancellationToken cancellation)
     {
         if (!Account.IsEmail(request.Email))
         {
@@ -80,7 +81,7 @@ internal static class PeopleEndpoints
             Roles = [.. Roles.All.Intersect(request.Roles!)],
         };
         return await store.InviteAsync(account, cancellation) is { } link
-            ? TypedResults.Ok(link)
+            ? TypedResults.Ok(await mail.AddAsync(account, link, cancellation))
             : ApiErrors.Conflict($"{account.Email} already has an account or an invitation.");
     }
 
@@ -105,12 +106,14 @@ internal static class PeopleEndpoints
         [Description(EmailDescription)] string email,
         PersonStore store,
         OneTimeLinkStore links,
+        PasswordMailStore mail,
         CancellationToken cancellation) => await store.FindAsync(email, cancellation) switch
         {
             null => NotFound(),
             { ExternalId: not null } => ApiErrors.Conflict("This person uses single sign-on, and has no password."),
             { Disabled: true } => ApiErrors.Conflict("This person is disabled. Enable them first."),
-            var account => TypedResults.Ok(await links.CreateAsync(account.Subject, account.Email, null, cancellation)),
+            var account => TypedResults.Ok(await mail.AddAsync(
+                account, await links.CreateAsync(account.Subject, account.Email, null, cancellation), cancellation)),
         };
 
     private static async Task<Results<Ok<OneTimeLink>, ValidationProblem>> CreateSignInLink(

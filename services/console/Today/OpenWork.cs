@@ -18,7 +18,7 @@ internal sealed record WorkItem(string Title, string Href, double? Amount, strin
 internal sealed record WorkList(WorkItem[] Items, string[] Unchecked);
 
 /// <summary>Collects the open work that a user may see from the services.</summary>
-internal sealed class OpenWork(ServiceApi api, CurrentUser user, Format format)
+internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format format)
 {
     private const int AverageDays = 28;
 
@@ -39,7 +39,7 @@ internal sealed class OpenWork(ServiceApi api, CurrentUser user, Format format)
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         timeout.CancelAfter(_timeout);
         var found = await Task.WhenAll(sources
-            .Where(source => user.Can(source.Access))
+            .Where(source => can(source.Access))
             .Select(async source => (source.Subject, Items: await TryAsync(source.Read(timeout.Token)))));
         return new WorkList(
             [.. found.SelectMany(one => one.Items ?? []).OrderByDescending(item => item.Amount)],

@@ -31,6 +31,7 @@ public sealed partial class RoleTests(DemoShop shop)
         ("ingestion GET /v1/data-health", "ops"),
         ("ingestion .* /v1/lookups", "fraud"),
         ("ingestion .* /v1/import", "ops"),
+        ("console .* /v1/notifications/people", "everyone"),
         ("console GET /v1/(trace|metrics)", "ops"),
         ("ingestion GET /v1/(products|shop|summary)", "everyone"),
         ("feature-store GET /v1/(definitions|freshness|statistics)", "everyone"),
@@ -65,7 +66,7 @@ public sealed partial class RoleTests(DemoShop shop)
     // Requests that are not GET, but only compute something or take in the shop's data.
     private static readonly string[] _notAudited =
     [
-        "SearchPeople", "PreviewErasure", "TestDestination", "ReportDemoStatus",
+        "SearchPeople", "PreviewErasure", "TestDestination", "ReportDemoStatus", "TestMail", "TestChannel",
         "SendAlias", "SendBatch", "SendCloudEvents", "SendGoogleEvents", "SendGroup", "SendIdentify", "SendPage",
         "SendScreen", "SendTrack", "PutProduct", "PutProducts", "PostFeedback", "Assess", "ReportBankResult",
         "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile", "SearchLookupFiles", "PreviewPurchase",

@@ -17,7 +17,7 @@ internal sealed record StockedProducts(string Supplier)
 
     public string[] Names => [$"Cup {Supplier}", $"Jug {Supplier}", $"<b>Pot</b> {Supplier}"];
 
-    public static async Task<StockedProducts> CreateAsync(DemoShop shop)
+    public static async Task<StockedProducts> CreateAsync(TestShop shop)
     {
         var products = new StockedProducts(DemoShop.NewId("kiln"));
         var (importer, planner) = (shop.WithKey("importer"), shop.As(Roles.Planner));

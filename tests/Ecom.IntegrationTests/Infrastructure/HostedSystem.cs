@@ -25,6 +25,8 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
     private readonly Dictionary<string, ServiceHost> _hosts = [];
     private readonly Dictionary<string, Func<Task<ServiceHost>>> _starts = [];
 
+    public ServiceHost this[string service] => _hosts[service];
+
     /// <summary>Starts one service, given its name and settings.</summary>
     public static Task<ServiceHost> StartServiceAsync(
         string name, IReadOnlyDictionary<string, string?> settings, Uri? address = null)
@@ -69,9 +71,10 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
             _hosts.Keys.Select(name => ServiceProbe.ReadAsync(instance, name, default)))).All(status => status.Ready));
     }
 
-    public async Task RestartAsync(string service)
+    public async Task RestartAsync(string service, Func<Task>? whileDown = null)
     {
         await StopAsync(service);
+        await (whileDown?.Invoke() ?? Task.CompletedTask);
         _hosts[service] = await _starts[service]();
         await Eventually.BeTrueAsync(async () => (await ServiceProbe.ReadAsync(instance, service, default)).Ready);
     }

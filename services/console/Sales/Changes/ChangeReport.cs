@@ -19,6 +19,9 @@ public sealed record ChangeReport(
 {
     public SalesPeriod Period => new(From, To);
 
+    /// <summary>Returns a sign that data is missing, or null.</summary>
+    public CoincidingEvent? FindDataGap() => Array.Find(Events, one => one.Kind is "silent_sender" or "tracking");
+
     /// <summary>Links to the Sales page with the same period and comparison.</summary>
     public string LinkSales(string? filter, string compare) =>
         Links.Sales(From, To, filter is null ? [] : [filter]) + Links.Escape($"&compare={compare}");

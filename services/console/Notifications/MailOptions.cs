@@ -1,0 +1,48 @@
+using System.Net;
+using MimeKit;
+
+namespace Ecom.Console.Notifications;
+
+internal enum MailSecurity
+{
+    StartTls,
+    Tls,
+    None,
+}
+
+/// <summary>The <c>Console:Mail</c> settings, which name the shop's SMTP server.</summary>
+internal sealed class MailOptions
+{
+    /// <summary>Without it, no e-mail is sent.</summary>
+    public string? Host { get; init; }
+
+    public int Port { get; init; } = 587;
+
+    public MailSecurity Security { get; init; }
+
+    public string? User { get; init; }
+
+    public string? Password { get; init; }
+
+    public string? From { get; init; }
+
+    /// <summary>A PEM file with the CAs to trust instead of those of the system.</summary>
+    public string? CaFile { get; init; }
+
+    /// <summary>Returns what is wrong with the settings, or null.</summary>
+    public string? Validate()
+    {
+        var isLocal = Host == "localhost" || (IPAddress.TryParse(Host, out var ip) && IPAddress.IsLoopback(ip));
+        var signsIn = !string.IsNullOrEmpty(User);
+        return string.IsNullOrEmpty(Host) ? null
+            : Uri.CheckHostName(Host) == UriHostNameType.Unknown
+                ? "Console:Mail:Host must be a name like smtp.shop.example, without a scheme or a port."
+            : Port is < 1 or > IPEndPoint.MaxPort ? "Console:Mail:Port must be between 1 and 65535."
+            : !MailboxAddress.TryParse(From ?? "", out var from) || from.Domain.Length == 0
+                ? "Console:Mail:From must be an address like ecom@shop.example."
+            : signsIn == string.IsNullOrEmpty(Password) ? "Console:Mail:User and Console:Mail:Password need each other."
+            : signsIn && Security == MailSecurity.None && !isLocal
+                ? "Console:Mail:Security must be StartTls or Tls, or the password would travel unencrypted."
+            : null;
+    }
+}

@@ -1,0 +1,24 @@
+using Ecom.IntegrationTests.ConsoleTasks;
+using Ecom.IntegrationTests.Infrastructure;
+
+namespace Ecom.IntegrationTests.Notifications;
+
+/// <summary>A new system whose console has a mail server.</summary>
+public sealed class MailingShop() : TestShop(NewId("mail"), keptFolder: null)
+{
+    internal HostedSystem Services => field ??= new HostedSystem(Instance);
+
+    internal MailServer Mail { get; } = new();
+
+    protected override Task StartAsync()
+    {
+        Mail.Start();
+        return Services.StartAsync([.. Settings, .. Mail.GetSettings(), new("Console:Webhooks:AllowLoopback", "true")]);
+    }
+
+    protected override async Task RemoveAsync()
+    {
+        await Services.DisposeAsync();
+        await Mail.DisposeAsync();
+    }
+}
