@@ -1,4 +1,5 @@
 -- Creates the role that reads only the views of analytics. It cannot log in until it is given a password.
+-- The command replaces the role's name with that of the installation.
 do $$
 begin
     if to_regrole('ecom_bi') is null then

@@ -44,7 +44,7 @@ internal static class Composition
         builder.AddServiceDefaults("ingestion");
         builder.AddPostgres(typeof(Composition).Assembly, needsWrites: true);
         builder.AddDataClasses();
-        builder.Services.AddSingleton<ShopStore>().AddHosted<ShopPublisher>();
+        builder.Services.AddSingleton<ShopStore>().AddSingleton<TimeZoneReader>().AddHosted<ShopPublisher>();
         builder.AddMessaging(typeof(Composition).Assembly);
         builder.Services.Configure<MessagingOptions>(
             options => options.Bundled = [typeof(OrderPlaced), typeof(PaymentAttempted), typeof(CustomerIdentified)]);

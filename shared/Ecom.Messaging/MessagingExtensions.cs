@@ -141,10 +141,8 @@ public static class MessagingExtensions
 
         if (endpoint is IRabbitMqReceiveEndpointConfigurator queue)
         {
-            foreach (var argument in FailureQueues.GetArguments(name))
-            {
-                queue.SetQueueArgument(argument.Key, argument.Value);
-            }
+            queue.BindQueue = false;
+            queue.ConfigureChannel(channel => channel.UseFilter(new ConsumerQueueFilter(name)));
         }
     }
 

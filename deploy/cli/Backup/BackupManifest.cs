@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Backup;
 
@@ -30,6 +31,9 @@ internal sealed record BackupManifest
     /// The position of the newest event, as a cursor of <c>GET /v1/log</c>; null if the log is empty.
     /// </summary>
     public required string? LogPosition { get; init; }
+
+    /// <summary>The database that was saved, after which the owners of its tables are named.</summary>
+    public string SourceDatabase { get; init; } = DatabaseName.Default;
 
     /// <summary>Major version of the server.</summary>
     public required int PostgresVersion { get; init; }

@@ -12,7 +12,7 @@ internal sealed class ContainerFiles(SecretsFolder own) : IInstallationFiles
 
     public string Root => own.Root;
 
-    public IReadOnlyList<SchemaOwner> Owners => own.Owners;
+    public InstallationIdentity Identify(string administrator) => own.Identify(administrator);
 
     /// <summary>Returns null if the variables select the local instance.</summary>
     public static ContainerFiles? FromEnvironment() =>

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using Npgsql;
 
 namespace Ecom.Cli.Backup;
@@ -47,21 +48,30 @@ internal sealed class DataRestore(
     /// <param name="report">Receives progress messages.</param>
     /// <param name="cancellation">Cancels the restore.</param>
     /// <param name="beforeSwitch">Called before the first change to the installation.</param>
-    /// <exception cref="SetupException">A service is running, a shop exists or a server fails.</exception>
+    /// <param name="external">The servers that others can use too. By default, these are all.</param>
+    /// <exception cref="SetupException">A service is running, a shop exists, or a server fails or is taken.</exception>
     public async Task RunAsync(
         InfrastructureAddresses servers,
         Action<string> report,
         CancellationToken cancellation,
-        Action? beforeSwitch = null)
+        Action? beforeSwitch = null,
+        GivenAddresses? external = null)
     {
         await StaleState.CheckAsync(servers, cancellation);
-        var database = new RestoredDatabase(servers.Postgres, files.Owners);
+        external ??= new GivenAddresses { Redis = servers.Redis, RabbitMq = servers.RabbitMq };
+        var own = files.Identify(servers.Postgres);
+        own = secrets is null ? own : own with { HashKey = PrivacyKeyText.ToHashKey(secrets.PrivacyKey) };
+        var database = new RestoredDatabase(servers.Postgres, own);
         try
         {
             await using var restoreLock = await database.LockAsync(cancellation);
+            var claim = await DatabaseClaim.CheckAsync(servers.Postgres, own, replacesData: true, cancellation);
+            var others = new ServerClaims(external, own, claim);
+            await others.CheckAsync(cancellation);
             try
             {
                 await LoadAsync(database, report, cancellation);
+                await others.WriteAsync(cancellation);
 
                 // The installation is unchanged up to this point. The remaining steps are quick.
                 beforeSwitch?.Invoke();
@@ -109,8 +119,7 @@ internal sealed class DataRestore(
         report(events is null
             ? $"restoring the shop as of {backup.TakenAt:u}"
             : $"the shop of {events:N0} events is replaced by the backup from {backup.TakenAt:u}");
-        var hashKey = PrivacyKeyText.ToHashKey((secrets ?? files.ReadSecrets()).PrivacyKey);
-        await database.LoadAsync(folder, backup, hashKey, report, cancellation);
+        await database.LoadAsync(folder, backup, report, cancellation);
         await database.RequireStoppedAsync(cancellation);
         if (events is not null && IsSameShop(files, backup))
         {

@@ -1,4 +1,5 @@
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using Npgsql;
 
 namespace Ecom.Cli.Backup;
@@ -55,6 +56,29 @@ internal sealed class DatabaseSession(NpgsqlConnection connection, CancellationT
     /// <summary>Lists the tables that their service has marked with a comment.</summary>
     public Task<string[]> ListMarkedTablesAsync(string comment) =>
         ListTablesAsync($"obj_description(pg_class.oid, 'pg_class') = '{comment}'");
+
+    /// <summary>Lists the services' roles that are connected to an installation's database, or returns null.</summary>
+    public async Task<string?> FindServicesAsync(InstallationIdentity own)
+    {
+        const int MaxChecks = 10;
+        const string Sql = """
+            select string_agg(distinct usename, ', ') from pg_stat_activity where datname = $1 and usename = any($2)
+            """;
+
+        // The connections of a service that has just stopped take a moment to end.
+        var roles = own.Owners.Select(owner => owner.Role).ToArray();
+        for (var check = 1; await ReadAsync<string>(Sql, own.Database, roles) is { } connected; check++)
+        {
+            if (check == MaxChecks)
+            {
+                return connected;
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(200), cancellation);
+        }
+
+        return null;
+    }
 
     public ValueTask DisposeAsync() => connection.DisposeAsync();
 }

@@ -1,4 +1,4 @@
-using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Setup;
 
 namespace Ecom.Cli.Backup;
 
@@ -8,8 +8,8 @@ internal interface IInstallationFiles
     /// <summary>The folder that holds them.</summary>
     string Root { get; }
 
-    /// <summary>The schema of each service, with its role and password.</summary>
-    IReadOnlyList<SchemaOwner> Owners { get; }
+    /// <summary>Returns the installation's database and roles, given PostgreSQL's administrator.</summary>
+    InstallationIdentity Identify(string administrator);
 
     /// <summary>Whether a restore can replace them.</summary>
     bool IsWritable();

@@ -1,5 +1,6 @@
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 
 namespace Ecom.Cli.Backup;
 
@@ -15,7 +16,8 @@ internal sealed class InstanceFiles(InstanceDirectory instance) : IInstallationF
 
     public string Root => instance.Root;
 
-    public IReadOnlyList<SchemaOwner> Owners => new EcomSystem(instance).Owners;
+    public InstallationIdentity Identify(string administrator) =>
+        InstallationIdentity.FromInstance(instance, administrator);
 
     public bool IsWritable() => true;
 

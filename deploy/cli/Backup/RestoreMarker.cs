@@ -16,7 +16,7 @@ internal sealed class RestoreMarker(DatabaseSession database)
     public async Task CreateAsync(SchemaOwner owner, DateTimeOffset backupAt, string hashKey)
     {
         await database.RunAsync($"""
-            set role {owner.Role}; set search_path = {owner.Schema};
+            set role {ServiceDatabase.Quoted(owner.Role)}; set search_path = {owner.Schema};
             {DeploymentFiles.ReadText(Migration)}
             reset role; reset search_path
             """);

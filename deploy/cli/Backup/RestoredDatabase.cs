@@ -1,5 +1,5 @@
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using Npgsql;
 
 namespace Ecom.Cli.Backup;
@@ -8,59 +8,47 @@ namespace Ecom.Cli.Backup;
 /// Restores a backup into a temporary database, which replaces the shop's database once it is complete.
 /// </summary>
 /// <param name="administrator">Npgsql connection string of a role that may create databases and roles.</param>
-/// <param name="owners">Schemas with their owners.</param>
-internal sealed class RestoredDatabase(string administrator, IReadOnlyList<SchemaOwner> owners)
+/// <param name="own">The installation, with the privacy key that it has after the restore.</param>
+internal sealed class RestoredDatabase(string administrator, InstallationIdentity own)
 {
-    private const string Current = EcomSystem.Database;
-    private const string Unfinished = Current + "_unfinished";
-    private const string Replaced = Current + "_replaced";
-    private const int MaxConnectionChecks = 10;
     private static readonly TimeSpan _reportInterval = TimeSpan.FromSeconds(2);
+    private string? _maintenance;
 
-    // A database cannot be renamed from within, and some managed servers have none named postgres.
-    private string Maintenance =>
-        new NpgsqlConnectionStringBuilder(administrator).Database is { } given and not Current ? given : "postgres";
+    private string Current => own.Database;
 
-    /// <summary>Prevents other restores on the server until the result is disposed.</summary>
+    private string Unfinished => $"{Current}_unfinished";
+
+    private string Replaced => $"{Current}_replaced";
+
+    /// <summary>Prevents other restores of the database until the result is disposed.</summary>
     public async Task<IAsyncDisposable> LockAsync(CancellationToken cancellation)
     {
-        var server = await OpenAsync(Maintenance, cancellation);
-        if (await server.ReadAsync<bool>("select pg_try_advisory_lock(hashtext('ecom restore'))"))
+        var server = await OpenServerAsync(cancellation);
+        if (await server.ReadAsync<bool>("select pg_try_advisory_lock(hashtext($1))", $"{Current} restore"))
         {
             return server;
         }
 
         await server.DisposeAsync();
-        throw new SetupException("Another restore is running on this server. Nothing was changed.");
+        throw new SetupException($"Another restore is running for the database {Current}. Nothing was changed.");
     }
 
     /// <exception cref="SetupException">A service is connected to the shop's database.</exception>
     public async Task RequireStoppedAsync(CancellationToken cancellation)
     {
-        const string Sql = """
-            select string_agg(distinct usename, ', ') from pg_stat_activity where datname = $1 and usename = any($2)
-            """;
-
-        // The connections of a service that has just stopped take a moment to end.
-        await using var server = await OpenAsync(Maintenance, cancellation);
-        var roles = owners.Select(owner => owner.Role).ToArray();
-        for (var check = 1; await server.ReadAsync<string>(Sql, Current, roles) is { } connected; check++)
+        await using var server = await OpenServerAsync(cancellation);
+        if (await server.FindServicesAsync(own) is { } connected)
         {
-            if (check == MaxConnectionChecks)
-            {
-                throw new SetupException(
-                    $"Services are connected to the database as {connected}. Stop every replica of every service, "
-                    + "and repeat the restore. Nothing was changed.");
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(200), cancellation);
+            throw new SetupException(
+                $"Services are connected to the database as {connected}. Stop every replica of every service, "
+                + "and repeat the restore. Nothing was changed.");
         }
     }
 
     /// <summary>Returns the number of events in the shop's database; null if there is no shop.</summary>
     public async Task<long?> CountEventsAsync(CancellationToken cancellation)
     {
-        if (!await ExistsAsync(cancellation))
+        if (!await ServiceDatabase.ExistsAsync(administrator, Current, cancellation))
         {
             return null;
         }
@@ -79,10 +67,10 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     /// <summary>Loads the backup and marks it for the services, without changing the shop's database.</summary>
     /// <exception cref="SetupException">The backup cannot be loaded.</exception>
     public async Task LoadAsync(
-        string folder, BackupManifest backup, string hashKey, Action<string> report, CancellationToken cancellation)
+        string folder, BackupManifest backup, Action<string> report, CancellationToken cancellation)
     {
         await DropLeftoversAsync(cancellation);
-        await ServiceDatabase.EnsureAsync(administrator, Unfinished, owners, cancellation);
+        await ServiceDatabase.EnsureAsync(administrator, Unfinished, own.Owners, cancellation);
         await using var restored = await OpenAsync(Unfinished, cancellation);
         await ReadAsync(restored, folder, backup, report, cancellation);
         if (await EventLogSummary.CountAsync(restored) is var events && events != backup.Events)
@@ -92,13 +80,14 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
 
         // A dump lacks the schemas of newer services, and the right to connect to its database.
         report("preparing tables");
-        await ServiceDatabase.EnsureAsync(administrator, Unfinished, owners, cancellation);
-        await new BiLogin(restored.Connection).EnsureRoleAsync(cancellation);
+        await ServiceDatabase.EnsureAsync(administrator, Unfinished, own.Owners, cancellation);
+        await DatabaseClaim.WriteAsync(restored, own);
+        await new BiLogin(restored.Connection, Current).EnsureRoleAsync(cancellation);
         await restored.RunAsync("analyze");
         var marker = new RestoreMarker(restored);
-        foreach (var owner in owners)
+        foreach (var owner in own.Owners)
         {
-            await marker.CreateAsync(owner, backup.TakenAt, hashKey);
+            await marker.CreateAsync(owner, backup.TakenAt, own.HashKey);
         }
 
         await marker.AddFilesAsync(folder, backup, cancellation);
@@ -130,13 +119,15 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     /// <summary>Puts the restored database in the place of the shop's, in one transaction.</summary>
     public async Task ActivateAsync(CancellationToken cancellation)
     {
-        var retire = await ExistsAsync(cancellation) ? $"alter database {Current} rename to {Replaced};" : "";
-        await using var server = await OpenAsync(Maintenance, cancellation);
+        var retire = await ServiceDatabase.ExistsAsync(administrator, Current, cancellation)
+            ? $"alter database \"{Current}\" rename to \"{Replaced}\";"
+            : "";
+        await using var server = await OpenServerAsync(cancellation);
         await DisconnectAsync(server, Current);
         await DisconnectAsync(server, Unfinished);
         try
         {
-            await server.RunAsync($"begin; {retire} alter database {Unfinished} rename to {Current}; commit");
+            await server.RunAsync($"begin; {retire} alter database \"{Unfinished}\" rename to \"{Current}\"; commit");
         }
         catch (PostgresException failure) when (failure.SqlState == PostgresErrorCodes.ObjectInUse)
         {
@@ -155,11 +146,11 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     /// <summary>Drops the temporary database and the replaced one.</summary>
     public async Task DropLeftoversAsync(CancellationToken cancellation)
     {
-        await using var server = await OpenAsync(Maintenance, cancellation);
+        await using var server = await OpenServerAsync(cancellation);
         foreach (var database in new[] { Unfinished, Replaced })
         {
             await DisconnectAsync(server, database);
-            await server.RunAsync($"drop database if exists {database}");
+            await server.RunAsync($"drop database if exists \"{database}\"");
         }
     }
 
@@ -180,15 +171,15 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
     }
 
     // An administrator that is not a superuser can end only the sessions of roles of which it is a member.
-    private static Task DisconnectAsync(DatabaseSession server, string database) => server.RunAsync($"""
+    private Task DisconnectAsync(DatabaseSession server, string database) => server.RunAsync($"""
         do $$
         declare
             other record;
         begin
             for other in select pid, usename from pg_stat_activity where datname = '{database}' and usename <> '' loop
                 begin
-                    if other.usename = '{BiLogin.Role}' then
-                        grant {BiLogin.Role} to current_user;
+                    if other.usename = '{BiLogin.GetRole(Current)}' then
+                        grant "{BiLogin.GetRole(Current)}" to current_user;
                     end if;
                     perform pg_terminate_backend(other.pid);
                 exception when insufficient_privilege then
@@ -212,26 +203,59 @@ internal sealed class RestoredDatabase(string administrator, IReadOnlyList<Schem
                 + "Restore it into one that is not older.");
         }
 
-        await ServiceDatabase.EnsureRolesAsync(restored.Connection, backup.Grantees, cancellation);
-
-        // The dump recreates the schemas.
-        await restored.RunAsync(string.Concat(owners.Select(owner => $"drop schema {owner.Schema};")));
         report($"reading {backup.Events:N0} events, tables of {backup.TableBytes / 1e6:N0} MB");
-        var reading = new PostgresTools(administrator).RestoreAsync(
-            Unfinished, Path.Combine(folder, BackupManifest.Database), cancellation);
+        await using var watcher = await OpenAsync(Unfinished, cancellation);
+        var dump = Path.Combine(folder, BackupManifest.Database);
+        var reading = backup.SourceDatabase == Current
+            ? ReadWithOwnersAsync(restored, dump, backup, cancellation)
+            : ReadForOwnRolesAsync(restored, dump, cancellation);
         while (await Task.WhenAny(reading, Task.Delay(_reportInterval, cancellation)) != reading)
         {
-            var bytes = await restored.ReadAsync<long>("select pg_database_size(current_database())");
+            var bytes = await watcher.ReadAsync<long>("select pg_database_size(current_database())");
             report($"tables and indexes: {bytes / 1e6:N0} MB");
         }
 
         await reading;
     }
 
-    private async Task<bool> ExistsAsync(CancellationToken cancellation)
+    private async Task ReadWithOwnersAsync(
+        DatabaseSession restored, string dump, BackupManifest backup, CancellationToken cancellation)
     {
-        await using var server = await OpenAsync(Maintenance, cancellation);
-        return await server.ReadAsync<bool>("select true from pg_database where datname = $1", Current);
+        await ServiceDatabase.EnsureRolesAsync(restored.Connection, backup.Grantees, cancellation);
+
+        // The dump recreates the schemas.
+        await restored.RunAsync(string.Concat(own.Owners.Select(owner => $"drop schema {owner.Schema};")));
+        await new PostgresTools(administrator).RestoreAsync(Unfinished, dump, cancellation);
+    }
+
+    // The owners and grants in the dump name the roles of another installation, which must get nothing here.
+    private async Task ReadForOwnRolesAsync(DatabaseSession restored, string dump, CancellationToken cancellation)
+    {
+        foreach (var owner in own.Owners)
+        {
+            await new PostgresTools(administrator).RestoreSchemaAsync(Unfinished, owner, dump, cancellation);
+        }
+
+        // This repeats the only grant of the migrations. It applies to those who may use the schema.
+        if (await restored.ReadAsync<string>("""
+            select string_agg(format('analytics.%I', viewname), ',') from pg_views
+            where schemaname = 'analytics' and starts_with(viewname, 'bi_')
+            """) is { } views)
+        {
+            await restored.RunAsync($"grant select on {views} to public");
+        }
+    }
+
+    // A database cannot be renamed from within.
+    private async Task<DatabaseSession> OpenServerAsync(CancellationToken cancellation)
+    {
+        if (_maintenance is null)
+        {
+            await using var found = await ServiceDatabase.OpenServerAsync(administrator, except: Current, cancellation);
+            _maintenance = found.Database;
+        }
+
+        return await OpenAsync(_maintenance, cancellation);
     }
 
     private Task<DatabaseSession> OpenAsync(string database, CancellationToken cancellation) =>

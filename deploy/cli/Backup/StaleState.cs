@@ -1,5 +1,6 @@
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using RabbitMQ.Client;
 using RabbitMQ.Client.Exceptions;
 using StackExchange.Redis;
@@ -60,7 +61,8 @@ internal static class StaleState
         {
             foreach (var service in ServiceDefinition.All)
             {
-                var keys = server.KeysAsync(database.Database, $"{service.Name}:*", KeyBatchSize);
+                var keys = server.KeysAsync(database.Database, $"{service.Name}:*", KeyBatchSize)
+                    .Where(key => key != ServerClaims.Key);
                 await foreach (var batch in keys.Chunk(KeyBatchSize).WithCancellation(cancellation))
                 {
                     // Delete one by one, because a cluster may keep the keys on different nodes.

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using Npgsql;
 
 namespace Ecom.Cli.Backup;
@@ -22,6 +23,9 @@ internal sealed class SystemBackup(IInstallationFiles files, string administrato
 
     /// <summary>Returns the free space on the disk that contains a folder.</summary>
     public Func<string, long> FreeBytes { get; init; } = folder => new DriveInfo(folder).AvailableFreeSpace;
+
+    // A backup with the wrong secrets would be useless, so it never takes a database over.
+    private InstallationIdentity Own => field ??= files.Identify(administrator) with { TakesOver = false };
 
     /// <exception cref="SetupException">The instance has never run, or is half restored.</exception>
     public static SystemBackup ForInstance(InstanceDirectory instance)
@@ -141,7 +145,8 @@ internal sealed class SystemBackup(IInstallationFiles files, string administrato
     {
         try
         {
-            return await DatabaseSession.OpenAsync(administrator, EcomSystem.Database, cancellation);
+            await DatabaseClaim.CheckAsync(administrator, Own, replacesData: false, cancellation);
+            return await DatabaseSession.OpenAsync(administrator, Own.Database, cancellation);
         }
         catch (Exception failure) when (failure is NpgsqlException or SocketException)
         {
@@ -174,6 +179,7 @@ internal sealed class SystemBackup(IInstallationFiles files, string administrato
         return new BackupManifest
         {
             TakenAt = clock.GetUtcNow(),
+            SourceDatabase = Own.Database,
             Events = await EventLogSummary.CountAsync(database),
             LogPosition = await EventLogSummary.ReadPositionAsync(database),
             PostgresVersion = database.Connection.PostgreSqlVersion.Major,
@@ -222,7 +228,7 @@ internal sealed class SystemBackup(IInstallationFiles files, string administrato
     {
         var target = Path.Combine(folder, BackupManifest.Database);
         var dump = new PostgresTools(administrator).DumpAsync(
-            EcomSystem.Database, DatabaseSession.Schemas, omitted, snapshot, target, cancellation);
+            Own.Database, DatabaseSession.Schemas, omitted, snapshot, target, cancellation);
         while (await Task.WhenAny(dump, Task.Delay(_reportInterval, cancellation)) != dump)
         {
             report($"tables: {GetSize(target) / 1e6:N0} MB written");

@@ -34,7 +34,8 @@ internal sealed class SystemRestore(InstanceDirectory instance)
         var servers = await _system.StartServersAsync(options.Up, report, cancellation);
         using (await _system.LockAsync(report, cancellation))
         {
-            await restore.RunAsync(servers, report, cancellation, () => UnfinishedRestore.Begin(instance, folder));
+            await restore.RunAsync(
+                servers, report, cancellation, () => UnfinishedRestore.Begin(instance, folder), _system.Given);
             UnfinishedRestore.End(instance);
         }
 

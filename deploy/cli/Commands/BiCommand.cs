@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ecom.Cli.Backup;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Setup;
@@ -27,13 +28,9 @@ internal static class BiCommand
                     "The next start would undo this. Set or remove BI_PASSWORD in .env, and run docker compose up -d.");
             }
 
-            var server = Installation.IsRemote || !Repository.Exists
-                ? GivenAddresses.FromEnvironment(Installation.GetVariable).Postgres ?? throw new SetupException(
-                    "Only PostgreSQL's administrator can manage this login. Set ECOM_POSTGRES or ECOM_SECRETS.")
-                : EcomSystem.FromCheckout().FindPostgres();
-            await using var connection = new NpgsqlConnection($"{server};Database={EcomSystem.Database}");
             try
             {
+                await using var connection = new NpgsqlConnection(await FindDatabaseAsync(cancellation));
                 await connection.OpenAsync(cancellation);
                 await run(connection, cancellation);
             }
@@ -45,21 +42,45 @@ internal static class BiCommand
         return command;
     }
 
+    // Returns the administrator's connection string for the shop's database.
+    private static async Task<string> FindDatabaseAsync(CancellationToken cancellation)
+    {
+        var isLocal = !Installation.IsRemote && Repository.Exists;
+        var server = isLocal
+            ? EcomSystem.FromCheckout().FindPostgres()
+            : GivenAddresses.FromEnvironment(Installation.GetVariable).Postgres ?? throw new SetupException(
+                "Only PostgreSQL's administrator can manage this login. Set ECOM_POSTGRES or ECOM_SECRETS.");
+        if (isLocal || Installation.GetVariable("ECOM_SECRETS") is not null)
+        {
+            var own = isLocal
+                ? InstallationIdentity.FromInstance(new InstanceDirectory(Repository.MainInstance), server)
+                : SecretsFolder.FromEnvironment().Identify(server);
+            await DatabaseClaim.CheckAsync(server, own, replacesData: false, cancellation);
+            return $"{server};Database={own.Database}";
+        }
+
+        // An installation of an earlier release may name a database only to sign in.
+        var name = DatabaseName.Find(server) ?? DatabaseName.Default;
+        await using var named = await DatabaseSession.OpenAsync(server, name, cancellation);
+        var hasShop = await named.ReadAsync<bool>("select to_regnamespace('ingestion') is not null");
+        return $"{server};Database={(hasShop ? DatabaseName.Validate(name) : DatabaseName.Default)}";
+    }
+
     private static async Task EnableAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
-        var password = await new BiLogin(connection).EnableAsync(cancellation);
+        var password = await new BiLogin(connection, connection.Database).EnableAsync(cancellation);
         Terminal.Write($"""
             Host:     {connection.Host}
             Port:     {connection.Port}
             Database: {connection.Database}
-            User:     {BiLogin.Role}
+            User:     {BiLogin.GetRole(connection.Database)}
             Password: {password}
             """);
     }
 
     private static async Task DisableAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
-        await new BiLogin(connection).DisableAsync(cancellation);
-        Terminal.Write($"{BiLogin.Role} can no longer log in.");
+        await new BiLogin(connection, connection.Database).DisableAsync(cancellation);
+        Terminal.Write($"{BiLogin.GetRole(connection.Database)} can no longer log in.");
     }
 }

@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using Ecom.Cli.Doctor;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Setup;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
@@ -35,12 +36,14 @@ internal static class DoctorCommand
     }
 
     /// <summary>Checks the three servers. A server without an address gets a warning.</summary>
-    public static async Task<Finding[]> CheckAsync(GivenAddresses servers, int replicas, CancellationToken cancellation)
+    public static async Task<Finding[]> CheckAsync(
+        GivenAddresses servers, int replicas, CancellationToken cancellation, string? database = null)
     {
+        database ??= DatabaseName.Find(servers.Postgres) ?? DatabaseName.Default;
         ServerReport postgres = new(PostgresServer.Name), redis = new(RedisServer.Name);
         ServerReport rabbitMq = new(RabbitMqServer.Name);
         await Task.WhenAll(
-            CheckOneAsync(postgres, servers.Postgres, new PostgresDoctor(postgres, replicas).RunAsync),
+            CheckOneAsync(postgres, servers.Postgres, new PostgresDoctor(postgres, replicas, database).RunAsync),
             CheckOneAsync(redis, servers.Redis, new RedisDoctor(redis).RunAsync),
             CheckOneAsync(rabbitMq, servers.RabbitMq, new RabbitMqDoctor(rabbitMq).RunAsync));
         return [.. postgres.Findings, .. redis.Findings, .. rabbitMq.Findings];
@@ -71,7 +74,7 @@ internal static class DoctorCommand
                 "There are no servers to check. Set ECOM_POSTGRES, ECOM_REDIS and ECOM_RABBITMQ, or run ./ecom up.");
         }
 
-        var findings = await CheckAsync(servers, replicas, cancellation);
+        var findings = await CheckAsync(servers, replicas, cancellation, FindDatabase(servers.Postgres));
         if (json)
         {
             Terminal.Write(JsonSerializer.Serialize(findings, _json));
@@ -84,10 +87,18 @@ internal static class DoctorCommand
         return findings.Any(finding => finding.Status == FindingStatus.Error) ? 1 : 0;
     }
 
+    private static bool HasInstance() =>
+        !Installation.IsRemote && Repository.Exists && Directory.Exists(Repository.MainInstance);
+
+    private static string? FindDatabase(string? postgres) =>
+        Installation.GetVariable("ECOM_SECRETS") is { } folder ? new SecretsFolder(folder).Database
+        : HasInstance() ? InstallationIdentity.GetDatabase(new InstanceDirectory(Repository.MainInstance), postgres)
+        : null;
+
     private static GivenAddresses FindServers()
     {
         var given = GivenAddresses.FromEnvironment(Installation.GetVariable);
-        if (Installation.IsRemote || !Repository.Exists || !Directory.Exists(Repository.MainInstance))
+        if (!HasInstance())
         {
             return given;
         }

@@ -14,12 +14,12 @@ internal static class SetupCommand
         command.SetAction(async (_, cancellation) =>
         {
             var secrets = SecretsFolder.FromEnvironment();
-            var owners = secrets.Owners;
-            var administrator = GivenAddresses.FromEnvironment(Installation.GetVariable).Postgres
-                ?? throw new SetupException("Set ECOM_POSTGRES to a role that may create databases and roles.");
+            var servers = GivenAddresses.FromEnvironment(Installation.GetVariable);
+            var own = secrets.Identify(servers.Postgres ?? throw new SetupException(
+                "Set ECOM_POSTGRES to a role that may create databases and roles, and run the command \"secrets\"."));
             await DatabaseSetup.RunAsync(
-                administrator, EcomSystem.Database, owners, secrets.Find(DatabaseSetup.BiPasswordName), cancellation);
-            Terminal.Write($"The database {EcomSystem.Database} has a role and a schema for each service.");
+                servers, own, secrets.Find(DatabaseSetup.BiPasswordName), Terminal.Write, cancellation);
+            Terminal.Write($"The database {own.Database} has a role and a schema for each service.");
             await CreateAlertAccountAsync(secrets, cancellation);
         });
         return command;

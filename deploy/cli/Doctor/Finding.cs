@@ -21,6 +21,8 @@ internal sealed class ServerReport(string server)
 {
     public List<Finding> Findings { get; } = [];
 
+    public DateOnly Today { get; init; } = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime);
+
     /// <summary>The environment variable with the server's connection string.</summary>
     public string Variable => $"ECOM_{server.ToUpperInvariant()}";
 
@@ -38,6 +40,19 @@ internal sealed class ServerReport(string server)
     public void Require(bool condition, string check, string message, string fix) => Findings.Add(
         new(server, check, condition ? FindingStatus.Ok : FindingStatus.Error, message, condition ? null : fix));
 
-    public void RequireVersion(string node, Version version, Version min) =>
-        Require(version >= min, "version", $"{node} runs version {version}.", $"Upgrade to {min} or later.");
+    /// <summary>Adds an error for a version that is too old for Ecom, and a warning for one without support.</summary>
+    public void RequireVersion(string node, Version version, Version min, string? product = null)
+    {
+        if (version >= min && ServerSupport.HasEnded(product ?? server, version, Today))
+        {
+            Warn(
+                "version",
+                $"{node} runs version {version}, for which its makers no longer publish free fixes.",
+                "Upgrade to a supported version, unless your provider or distribution still maintains this one.");
+        }
+        else
+        {
+            Require(version >= min, "version", $"{node} runs version {version}.", $"Upgrade to {min} or later.");
+        }
+    }
 }

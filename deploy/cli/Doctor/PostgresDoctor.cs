@@ -8,7 +8,8 @@ namespace Ecom.Cli.Doctor;
 /// <summary>Checks each PostgreSQL host. It only reads.</summary>
 /// <param name="report">Receives the findings.</param>
 /// <param name="replicas">The number of replicas of each service.</param>
-internal sealed class PostgresDoctor(ServerReport report, int replicas)
+/// <param name="database">The shop's database, which need not exist yet.</param>
+internal sealed class PostgresDoctor(ServerReport report, int replicas, string database)
 {
     private const int PoolSize = 10;
     private const int MinLocks = 50_000;
@@ -84,25 +85,28 @@ internal sealed class PostgresDoctor(ServerReport report, int replicas)
     private async Task<Dictionary<string, string>?> ReadAsync(
         NpgsqlConnectionStringBuilder settings, CancellationToken cancellation)
     {
-        const string Sql = $"""
+        const string Sql = """
             select name, coalesce(setting, '') from pg_settings
             union all select 'role', quote_ident(current_user)
             union all select 'may_create', (rolsuper or rolcreatedb and rolcreaterole)::text
                 from pg_roles where rolname = current_user
+            union all select 'may_use', 'true' from pg_roles, pg_database
+                where rolname = current_user and rolcreaterole and datname = $1
             union all select 'other_owner', datdba::regrole::text
-                from pg_database where datname = '{EcomSystem.Database}' and not pg_has_role(datdba, 'usage')
+                from pg_database where datname = $1 and not pg_has_role(datdba, 'usage')
             union all (select 'encoding', pg_encoding_to_char(encoding)::text
-                from pg_database where datname in ('{EcomSystem.Database}', 'template0') order by datistemplate limit 1)
+                from pg_database where datname in ($1, 'template0') order by datistemplate limit 1)
             union all select 'standbys', count(*)::text from pg_stat_replication
             """;
 
         var name = $"{settings.Host}:{settings.Port}";
         try
         {
-            await using var connection = new NpgsqlConnection(settings.ConnectionString);
-            await connection.OpenAsync(cancellation);
+            await using var connection =
+                await ServiceDatabase.OpenServerAsync(settings.ConnectionString, except: null, cancellation);
             report.RequireVersion(name, connection.PostgreSqlVersion, new Version(14, 0));
             await using var command = new NpgsqlCommand(Sql, connection);
+            command.Parameters.Add(new NpgsqlParameter<string> { TypedValue = database });
             await using var reader = await command.ExecuteReaderAsync(cancellation);
             var values = new Dictionary<string, string>();
             while (await reader.ReadAsync(cancellation))
@@ -127,17 +131,28 @@ internal sealed class PostgresDoctor(ServerReport report, int replicas)
     private void CheckRights(Dictionary<string, string> values)
     {
         var (role, mayCreate) = (values["role"], values["may_create"] == "true");
-        report.Require(
-            mayCreate,
-            "rights",
-            $"The role {role} {(mayCreate ? "can" : "cannot")} create databases and roles.",
-            $"Run: alter role {role} createdb createrole");
+        if (!mayCreate && values.ContainsKey("may_use"))
+        {
+            report.Warn(
+                "rights",
+                $"The role {role} can create roles, but not the second database that a restore needs.",
+                $"Use your provider's backups, or run: alter role {role} createdb");
+        }
+        else
+        {
+            report.Require(
+                mayCreate,
+                "rights",
+                $"The role {role} {(mayCreate ? "can" : "cannot")} create databases and roles.",
+                $"Run: alter role {role} createdb createrole");
+        }
+
         if (values.TryGetValue("other_owner", out var owner))
         {
             report.Fail(
                 "owner",
-                $"The database {EcomSystem.Database} belongs to {owner}.",
-                $"Connect as {owner}, or run: alter database {EcomSystem.Database} owner to {role}");
+                $"The database {database} belongs to {owner}.",
+                $"Connect as {owner}, or run: alter database {database} owner to {role}");
         }
     }
 
@@ -157,7 +172,7 @@ internal sealed class PostgresDoctor(ServerReport report, int replicas)
             connections >= needed,
             "max_connections",
             $"The server allows {connections} connections. With --replicas {replicas}, it needs up to {needed}.",
-            $"Set max_connections to at least {needed}, or use PgBouncer.");
+            $"Set max_connections to at least {needed}, plus what other installations on this server need.");
         report.Recommend(
             Read("max_locks_per_transaction") * connections >= MinLocks,
             "max_locks_per_transaction",

@@ -93,9 +93,11 @@ internal sealed class RedisDoctor(ServerReport report)
     {
         try
         {
-            var info = (await server.InfoAsync()).SelectMany(section => section).DistinctBy(line => line.Key);
-            report.RequireVersion(name, server.Version, new Version(6, 2));
-            CheckSettings(name, info.ToDictionary());
+            var info = (await server.InfoAsync()).SelectMany(section => section).DistinctBy(line => line.Key)
+                .ToDictionary();
+            var isValkey = Version.TryParse(info.GetValueOrDefault("valkey_version"), out var valkey);
+            report.RequireVersion(name, valkey ?? server.Version, new Version(6, 2), isValkey ? "valkey" : null);
+            CheckSettings(name, info);
             await server.ConfigGetAsync("aof-load-truncated");
         }
         catch (Exception error) when (error is RedisServerException or RedisCommandException)

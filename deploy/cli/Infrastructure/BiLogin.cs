@@ -5,13 +5,20 @@ namespace Ecom.Cli.Infrastructure;
 
 /// <summary>Manages the PostgreSQL role with which a BI tool reads the views of analytics.</summary>
 /// <param name="administrator">An open connection to the shop's database that may create roles.</param>
-internal sealed class BiLogin(NpgsqlConnection administrator)
+/// <param name="database">The database after which the role is named.</param>
+internal sealed class BiLogin(NpgsqlConnection administrator, string database = DatabaseName.Default)
 {
-    public const string Role = "ecom_bi";
+    private readonly string _quoted = ServiceDatabase.Quoted(GetRole(database));
+
+    public static string GetRole(string database) => DatabaseName.GetRole(database, "bi");
 
     /// <summary>Creates the role and its grants, without changing whether it can log in.</summary>
-    public Task EnsureRoleAsync(CancellationToken cancellation) =>
-        RunAsync(DeploymentFiles.ReadText("bi-role.sql"), cancellation);
+    public Task EnsureRoleAsync(CancellationToken cancellation) => RunAsync(
+        DeploymentFiles.ReadText("bi-role.sql").Replace("ecom_bi", _quoted, StringComparison.Ordinal), cancellation);
+
+    /// <summary>Enables the login with a password, or disables it if the password is empty.</summary>
+    public Task SetPasswordAsync(string password, CancellationToken cancellation) =>
+        password.Length > 0 ? EnableAsync(password, cancellation) : DisableAsync(cancellation);
 
     /// <summary>Allows the role to log in, and returns its new password.</summary>
     public async Task<string> EnableAsync(CancellationToken cancellation)
@@ -25,7 +32,7 @@ internal sealed class BiLogin(NpgsqlConnection administrator)
     public async Task EnableAsync(string password, CancellationToken cancellation)
     {
         await EnsureRoleAsync(cancellation);
-        await RunAsync($"alter role {Role} login password {ServiceDatabase.ToLiteral(password)}", cancellation);
+        await RunAsync($"alter role {_quoted} login password {ServiceDatabase.ToLiteral(password)}", cancellation);
     }
 
     /// <summary>Removes the password and ends the role's sessions.</summary>
@@ -34,9 +41,10 @@ internal sealed class BiLogin(NpgsqlConnection administrator)
         await EnsureRoleAsync(cancellation);
 
         // An administrator that is not a superuser must be a member of a role to end its sessions.
-        await RunAsync($"alter role {Role} nologin password null; grant {Role} to current_user", cancellation);
+        await RunAsync($"alter role {_quoted} nologin password null; grant {_quoted} to current_user", cancellation);
         await RunAsync(
-            $"select pg_terminate_backend(pid, 5000) from pg_stat_activity where usename = '{Role}'", cancellation);
+            $"select pg_terminate_backend(pid, 5000) from pg_stat_activity where usename = '{GetRole(database)}'",
+            cancellation);
     }
 
     private async Task RunAsync(string sql, CancellationToken cancellation)

@@ -95,6 +95,8 @@ internal sealed class InstanceDirectory
         }
     }
 
+    public bool HasSecret(string name) => Load<Dictionary<string, string>>(SecretsFile)?.ContainsKey(name) == true;
+
     /// <summary>Replaces a secret of the instance.</summary>
     public void SetSecret(string name, string secret)
     {

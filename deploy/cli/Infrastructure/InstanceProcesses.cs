@@ -45,12 +45,7 @@ internal sealed class InstanceProcesses(string instance)
     public const int Terminate = 15;
 
     public IReadOnlyList<InstanceProcess> All() =>
-        (OperatingSystem.IsLinux() ? Directory.EnumerateDirectories("/proc") : [])
-            .Select(path => int.TryParse(Path.GetFileName(path), CultureInfo.InvariantCulture, out var id) ? id : 0)
-            .Where(id => id > 0 && id != Environment.ProcessId)
-            .Select(Read)
-            .OfType<InstanceProcess>()
-            .ToArray();
+        ListIds().Select(Read).OfType<InstanceProcess>().ToArray();
 
     /// <summary>Returns the main process with a name, ignoring its children.</summary>
     public InstanceProcess? Find(string name) => FindMain(All().Where(process => process.Name == name));
@@ -73,6 +68,19 @@ internal sealed class InstanceProcesses(string instance)
         {
             return new Dictionary<string, string>();
         }
+    }
+
+    /// <summary>Adds up the memory of a process and its descendants. A page that they share counts once.</summary>
+    public static long MemoryBytesWithChildren(int processId)
+    {
+        var children = ListIds().ToLookup(id => TryRead(id, "stat") is [_, ..] stat ? ParseStat(stat).ParentId : 0);
+
+        // Some kernels do not report the shares.
+        return Sum(processId) is > 0 and var bytes ? bytes : MemoryBytes(processId);
+
+        long Sum(int id) => children[id].Sum(Sum) + TryRead(id, "smaps_rollup").Split('\n')
+            .Where(line => line.StartsWith("Pss:", StringComparison.Ordinal))
+            .Sum(line => 1024 * long.Parse(line["Pss:".Length..^"kB".Length], CultureInfo.InvariantCulture));
     }
 
     public static long MemoryBytes(int processId)
@@ -169,6 +177,23 @@ internal sealed class InstanceProcesses(string instance)
             }
 
             await Task.Delay(_poll, cancellation);
+        }
+    }
+
+    private static IEnumerable<int> ListIds() =>
+        (OperatingSystem.IsLinux() ? Directory.EnumerateDirectories("/proc") : [])
+            .Select(path => int.TryParse(Path.GetFileName(path), CultureInfo.InvariantCulture, out var id) ? id : 0)
+            .Where(id => id > 0 && id != Environment.ProcessId);
+
+    private static string TryRead(int id, string file)
+    {
+        try
+        {
+            return File.ReadAllText($"/proc/{id}/{file}");
+        }
+        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
+        {
+            return "";
         }
     }
 

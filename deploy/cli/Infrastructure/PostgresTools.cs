@@ -46,6 +46,18 @@ internal sealed class PostgresTools(string administrator)
     public Task RestoreAsync(string database, string folder, CancellationToken cancellation) =>
         RunAsync("pg_restore", database, [$"--jobs={_jobs}", "--exit-on-error", folder], cancellation);
 
+    /// <summary>Fills an empty schema as its owner, without the owners and grants of the dump.</summary>
+    /// <exception cref="SetupException">The program failed. The message has its last output lines.</exception>
+    public Task RestoreSchemaAsync(string database, SchemaOwner owner, string folder, CancellationToken cancellation) =>
+        RunAsync(
+            "pg_restore",
+            database,
+            [
+                $"--jobs={_jobs}", "--exit-on-error", "--no-owner", "--no-acl", $"--schema={owner.Schema}",
+                $"--role={owner.Role}", folder,
+            ],
+            cancellation);
+
     /// <summary>Path of a program that can work with a server of a major version.</summary>
     /// <exception cref="SetupException">No such program exists. The message names the package to install.</exception>
     internal static string Find(string program, int version) =>

@@ -1,3 +1,4 @@
+using Ecom.Cli.Setup;
 using Npgsql;
 using StackExchange.Redis;
 
@@ -67,8 +68,12 @@ internal sealed class ServerChoice(InstanceDirectory instance, GivenAddresses gi
     private static SortedDictionary<string, string> Load(InstanceDirectory instance) =>
         instance.Load<SortedDictionary<string, string>>(File) ?? [];
 
-    private static string Describe(NpgsqlConnectionStringBuilder postgres) =>
-        $"{postgres.Host}:{postgres.Port} (ECOM_POSTGRES)";
+    private string Describe(NpgsqlConnectionStringBuilder postgres)
+    {
+        var database = InstallationIdentity.GetDatabase(instance, given.Postgres);
+        var path = database == DatabaseName.Default ? "" : $"/{database}";
+        return $"{postgres.Host}:{postgres.Port}{path} (ECOM_POSTGRES)";
+    }
 
     private static string Describe(Uri broker) => $"{broker.Host}:{broker.Port}{broker.AbsolutePath} (ECOM_RABBITMQ)";
 

@@ -19,6 +19,11 @@ internal sealed record SchemaOwner(string Schema, string Role, string Password)
 /// <summary>Creates databases, roles and schemas idempotently.</summary>
 internal static class ServiceDatabase
 {
+    private const string FindDatabase = "select 1 from pg_database where datname = $1";
+
+    // Some managed servers have no database named postgres.
+    private static readonly string[] _maintenance = ["postgres", "defaultdb", "template1"];
+
     /// <param name="administrator">Connection string of a role that may create databases and roles.</param>
     /// <param name="database">Created if missing.</param>
     /// <param name="owners">Created if missing; the password of an existing role is set to the one given.</param>
@@ -31,10 +36,9 @@ internal static class ServiceDatabase
         string administrator, string database, IReadOnlyList<SchemaOwner> owners, CancellationToken cancellation)
     {
         var settings = Administrator(administrator);
-        await using (var server = new NpgsqlConnection(settings.ConnectionString))
+        await using (var server = await OpenServerAsync(administrator, except: null, cancellation))
         {
-            await server.OpenAsync(cancellation);
-            if (!await ExistsAsync(server, "select 1 from pg_database where datname = $1", database, cancellation))
+            if (!await ExistsAsync(server, FindDatabase, database, cancellation))
             {
                 await RunAsync(server, $"create database {Quoted(database)} template template0", cancellation);
             }
@@ -53,6 +57,41 @@ internal static class ServiceDatabase
         }
 
         return [.. owners.Select(owner => owner.GetConnectionString(administrator, database))];
+    }
+
+    /// <summary>Connects to the named database or, if that does not exist yet, to one of the server's own.</summary>
+    /// <param name="administrator">The connection string.</param>
+    /// <param name="except">A database to stay out of, or null.</param>
+    /// <param name="cancellation">Stops connecting.</param>
+    public static async Task<NpgsqlConnection> OpenServerAsync(
+        string administrator, string? except, CancellationToken cancellation)
+    {
+        var settings = Administrator(administrator);
+        PostgresException? first = null;
+        foreach (var name in _maintenance.Prepend(settings.Database).Distinct().Where(name => name != except))
+        {
+            settings.Database = name;
+            var connection = new NpgsqlConnection(settings.ConnectionString);
+            try
+            {
+                await connection.OpenAsync(cancellation);
+                return connection;
+            }
+            catch (PostgresException failure)
+                when (first is not null || failure.SqlState == PostgresErrorCodes.InvalidCatalogName)
+            {
+                first ??= failure;
+                await connection.DisposeAsync();
+            }
+        }
+
+        throw first!;
+    }
+
+    public static async Task<bool> ExistsAsync(string administrator, string database, CancellationToken cancellation)
+    {
+        await using var server = await OpenServerAsync(administrator, except: null, cancellation);
+        return await ExistsAsync(server, FindDatabase, database, cancellation);
     }
 
     /// <summary>Quotes a text for a statement that takes no parameters.</summary>
@@ -132,5 +171,5 @@ internal static class ServiceDatabase
         await command.ExecuteNonQueryAsync(cancellation);
     }
 
-    private static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+    public static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 }

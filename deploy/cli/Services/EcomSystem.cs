@@ -1,13 +1,15 @@
 using System.Collections;
 using System.Net.Sockets;
 using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Setup;
 
 namespace Ecom.Cli.Services;
 
 /// <summary>Starts, stops and inspects the servers and services of an instance.</summary>
 internal sealed class EcomSystem(InstanceDirectory instance)
 {
-    public const string Database = "ecom";
+    /// <summary>The database of an instance that has its own PostgreSQL.</summary>
+    public const string Database = DatabaseName.Default;
 
     private static readonly TimeSpan _connectTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan _keyFileReload = TimeSpan.FromSeconds(3);
@@ -15,15 +17,10 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     private readonly PrivateInfrastructure _infrastructure = new(instance, forTests: false);
     private readonly DockerInfrastructure _containers = new(instance);
     private readonly ServiceProcesses _services = new(instance);
-    private GivenAddresses _given = new();
     private Func<ServiceDefinition, IReadOnlyDictionary<string, string>>? _environment;
 
-    /// <summary>The schema of each service, with its role and password.</summary>
-    public IReadOnlyList<SchemaOwner> Owners =>
-    [
-        .. ServiceDefinition.All.Select(service =>
-            new SchemaOwner(service.Schema, service.Role, instance.Secret(service.Role))),
-    ];
+    /// <summary>The external servers that <see cref="Choose"/> has selected.</summary>
+    public GivenAddresses Given { get; private set; } = new();
 
     public static EcomSystem FromCheckout() => new(new InstanceDirectory(Repository.MainInstance));
 
@@ -64,7 +61,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
 
         await building;
         var settings = new GivenSettings(instance, Variables(), KnownSettings.FromPrograms);
-        var postgres = await CreateDatabaseAsync(addresses, cancellation);
+        var postgres = await CreateDatabaseAsync(addresses, report, cancellation);
         var keys = ApiKeyFile.Ensure(instance, report);
         var environment = new ServiceEnvironment(instance, addresses, postgres, keys, options.SampleRatio);
         servers.Save();
@@ -120,7 +117,7 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         var environment = _environment ?? throw new InvalidOperationException("The system was not brought up.");
         if (PrivateInfrastructure.Processes.Contains(name))
         {
-            await _infrastructure.StartAsync(_given, _ => { }, cancellation);
+            await _infrastructure.StartAsync(Given, _ => { }, cancellation);
             return;
         }
 
@@ -229,10 +226,10 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     /// <exception cref="SetupException">The requested servers differ from those used before.</exception>
     public ServerChoice Choose(UpOptions options)
     {
-        _given = options.OwnServers
+        Given = options.OwnServers
             ? new GivenAddresses()
             : GivenAddresses.FromEnvironment(Environment.GetEnvironmentVariable);
-        var servers = new ServerChoice(instance, _given, options.Docker);
+        var servers = new ServerChoice(instance, Given, options.Docker);
         if (!options.ChangeServers)
         {
             servers.Check();
@@ -243,8 +240,8 @@ internal sealed class EcomSystem(InstanceDirectory instance)
 
     private Task<InfrastructureAddresses> StartAsync(
         UpOptions options, Action<string> report, CancellationToken cancellation) => options.Docker
-            ? _containers.StartAsync(_given, report, cancellation)
-            : _infrastructure.StartAsync(_given, report, cancellation);
+            ? _containers.StartAsync(Given, report, cancellation)
+            : _infrastructure.StartAsync(Given, report, cancellation);
 
     private static Dictionary<string, string> Variables() =>
         Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
@@ -289,15 +286,17 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         ProcessId = process?.Id,
         Port = instance.Assigned.TryGetValue(name, out var port) ? port : null,
         Ready = ready,
-        MemoryBytes = process is null ? 0 : InstanceProcesses.MemoryBytes(process.Id),
+        MemoryBytes = process is null ? 0 : InstanceProcesses.MemoryBytesWithChildren(process.Id),
     };
 
     /// <summary>Creates the database if it is missing, and returns each service's connection string.</summary>
     public async Task<IReadOnlyDictionary<string, string>> CreateDatabaseAsync(
-        InfrastructureAddresses addresses, CancellationToken cancellation)
+        InfrastructureAddresses addresses, Action<string> report, CancellationToken cancellation)
     {
-        var strings = await ServiceDatabase.EnsureAsync(addresses.Postgres, Database, Owners, cancellation);
-        return ServiceDefinition.All.Index().ToDictionary(
-            service => service.Item.Name, service => strings[service.Index]);
+        var own = InstallationIdentity.FromInstance(instance, addresses.Postgres);
+        await DatabaseSetup.RunAsync(
+            Given with { Postgres = addresses.Postgres }, own, biPassword: null, report, cancellation);
+        return ServiceDefinition.All.Zip(own.Owners).ToDictionary(
+            pair => pair.First.Name, pair => pair.Second.GetConnectionString(addresses.Postgres, own.Database));
     }
 }

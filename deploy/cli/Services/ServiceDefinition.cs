@@ -30,7 +30,8 @@ internal sealed record ServiceDefinition(string Name, string Key)
 
     public string Schema => Name.Replace('-', '_');
 
-    public string Role => "ecom_" + Schema;
+    public SchemaOwner GetOwner(string database, string password) =>
+        new(Schema, DatabaseName.GetRole(database, Schema), password);
 
     /// <summary>Reads the environment variables from deploy/helm/settings, which Compose passes too.</summary>
     public IEnumerable<KeyValuePair<string, string>> ReadSettings() => new[] { "services.env", $"{Name}.env" }

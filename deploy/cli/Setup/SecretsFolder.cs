@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Ecom.Cli.Backup;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 
@@ -16,6 +17,8 @@ internal sealed class SecretsFolder(string path)
     public const string KeyFileName = "keys.json";
     public const string ClearKeysName = "clear-keys.json";
     public const string HashKeyName = "PRIVACY_HASH_KEY";
+    public const string DatabaseFileName = "DATABASE";
+    public const string IdName = "INSTALLATION";
 
     private static readonly JsonSerializerOptions _json = new() { WriteIndented = true };
 
@@ -23,6 +26,9 @@ internal sealed class SecretsFolder(string path)
 
     /// <summary>The value of <c>Privacy:HashKey</c>, in Base64.</summary>
     public string HashKey => Get(HashKeyName);
+
+    /// <summary>The shop's database. The folders of earlier releases name none, whatever ECOM_POSTGRES says.</summary>
+    public string Database => DatabaseName.Validate(Find(DatabaseFileName) ?? DatabaseName.Default);
 
     /// <summary>The text of the file of hashed keys; null in a new folder.</summary>
     public string? KeyFile => Read(KeyFileName) ?? Find(KeyFileName);
@@ -32,6 +38,8 @@ internal sealed class SecretsFolder(string path)
 
     /// <summary>The RabbitMQ user of the fraud team's consumer.</summary>
     public AlertAccount AlertAccount => new(Get("ECOM_RABBITMQ"), Get(AlertAccount.PasswordName));
+
+    private string Id => Find(IdName) ?? BackupSecrets.Fingerprint(HashKey);
 
     /// <summary>Returns the folder that <c>ECOM_SECRETS</c> names.</summary>
     public static SecretsFolder FromEnvironment() =>
@@ -43,6 +51,28 @@ internal sealed class SecretsFolder(string path)
 
     public static string GetPasswordName(ServiceDefinition service) =>
         $"{service.Schema.ToUpperInvariant()}_DB_PASSWORD";
+
+    /// <exception cref="SetupException">A secret is missing, or the connection is for another database.</exception>
+    public InstallationIdentity Identify(string administrator)
+    {
+        var predatesClaims = Find(DatabaseFileName) is null;
+        if (!predatesClaims && DatabaseName.Find(administrator) is { } named && named != Database)
+        {
+            throw new SetupException(
+                $"ECOM_POSTGRES names the database {named}, but the secrets in {Root} are for {Database}. "
+                + "Give each installation its own secrets folder. Nothing was changed.");
+        }
+
+        return new InstallationIdentity
+        {
+            Id = Id,
+            Database = Database,
+            HashKey = HashKey,
+            Owners = Owners,
+            PredatesClaims = predatesClaims,
+            TakesOver = Installation.GetVariable(DatabaseClaim.TakeOverName) == Database,
+        };
+    }
 
     /// <summary>Returns the plain-text API keys by client.</summary>
     public SortedDictionary<string, string> ReadClearKeys()
@@ -69,10 +99,15 @@ internal sealed class SecretsFolder(string path)
         var addresses = names.ToDictionary(name => name, name => read(name) is { Length: > 0 } value
             ? value
             : Find(name) ?? throw new SetupException($"Set {name} to the server's address, as services see it."));
-        _ = GivenAddresses.FromEnvironment(addresses.GetValueOrDefault);
+        var servers = GivenAddresses.FromEnvironment(addresses.GetValueOrDefault);
+        var isNew = KeyFile is null && Find(HashKeyName) is null;
+        if (isNew || Find(DatabaseFileName) is not null)
+        {
+            Set(DatabaseFileName, DatabaseName.Validate(DatabaseName.Find(servers.Postgres) ?? Database));
+        }
 
         // A new privacy key would separate all stored customers from their future events.
-        if (KeyFile is null && Find(HashKeyName) is null)
+        if (isNew)
         {
             Set(HashKeyName, Convert.ToBase64String(Encoding.UTF8.GetBytes(CreatePassword())));
         }
@@ -100,6 +135,7 @@ internal sealed class SecretsFolder(string path)
         var clear = (clearKeys ?? ReadClearKeys()).ToDictionary();
         keyFile = GeneratedKeys.Complete(keyFile ?? KeyFile, clear);
         var servers = GivenAddresses.FromEnvironment(Get);
+        Set(IdName, Id);
 
         // The hashes come first, because a plain-text key without its hash counts as revoked.
         Write(KeyFileName, keyFile);
@@ -112,7 +148,7 @@ internal sealed class SecretsFolder(string path)
             Set(GetPasswordName(service), Find(GetPasswordName(service)) ?? CreatePassword());
             Write(
                 $"{service.Name}/ConnectionStrings__Postgres",
-                GetOwner(service).GetConnectionString(servers.Postgres!, EcomSystem.Database));
+                GetOwner(service).GetConnectionString(servers.Postgres!, Database));
             Write($"{service.Name}/ConnectionStrings__Redis", Get("ECOM_REDIS"));
             Write($"{service.Name}/ConnectionStrings__RabbitMq", Get("ECOM_RABBITMQ"));
             Write($"{service.Name}/Keys__Own", clear[service.Client]);
@@ -173,7 +209,7 @@ internal sealed class SecretsFolder(string path)
     }
 
     private SchemaOwner GetOwner(ServiceDefinition service) =>
-        new(service.Schema, service.Role, Get(GetPasswordName(service)));
+        service.GetOwner(Database, Get(GetPasswordName(service)));
 
     private string Get(string name) => Find(name) is { Length: > 0 } value
         ? value

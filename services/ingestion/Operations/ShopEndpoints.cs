@@ -33,7 +33,8 @@ internal static class ShopEndpoints
             .WithBodyLimit(8 * BodyLimits.MiB)
             .RequireScope(Scopes.Admin)
             .WithSummary("Replaces the shop's settings.")
-            .WithDescription("The base currency cannot be changed after amounts have been stored in it.");
+            .WithDescription("The base currency cannot be changed after amounts have been stored in it. A new "
+                + "time zone must be one that PostgreSQL knows and reads in the same way.");
     }
 
     private static ShopDescription GetShop(Shop shop) => ShopDescription.From(shop.Description);
@@ -43,6 +44,7 @@ internal static class ShopEndpoints
         Shop shop,
         ShopStore store,
         ShopPublisher publisher,
+        TimeZoneReader zones,
         CounterStore counters,
         IConfiguration configuration,
         CancellationToken cancellation)
@@ -68,6 +70,12 @@ internal static class ShopEndpoints
         if (problems.Count > 0)
         {
             return TypedResults.ValidationProblem(problems);
+        }
+
+        if (options.TimeZone != current.TimeZone
+            && await zones.FindProblemAsync(options.TimeZone, cancellation) is { } mismatch)
+        {
+            return ApiErrors.Field("timeZone", mismatch);
         }
 
         if (FindOverride(current, requested, configuration) is { } variable)
@@ -191,7 +199,7 @@ internal sealed record ShopDescription
     public bool HasNull() =>
         Name is null || Country is null || TimeZone is null || BaseCurrency is null
         || Languages is null || Rates is null || Events is null
-        || Languages.Concat(Events).Concat(Rates.Select(rate => rate?.Currency)).Contains(null);
+        || Rates.Any(rate => rate.Currency is null);
 
     public ShopOptions ToOptions() => new()
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Ecom.Hosting.Http;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -17,6 +18,7 @@ public static class Routes
     private static readonly string[] _get = [HttpMethods.Get];
     private static readonly string[] _post = [HttpMethods.Post];
     private static readonly string[] _put = [HttpMethods.Put];
+    private static readonly string[] _patch = [HttpMethods.Patch];
     private static readonly string[] _delete = [HttpMethods.Delete];
 
     /// <summary>Maps GET requests for a pattern.</summary>
@@ -33,6 +35,11 @@ public static class Routes
     public static RouteHandlerBuilder MapPut(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
         routes.MapMethods(pattern, _put, handler);
+
+    /// <summary>Maps PATCH requests for a pattern.</summary>
+    public static RouteHandlerBuilder MapPatch(
+        this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
+        routes.MapMethods(pattern, _patch, handler);
 
     /// <summary>Maps DELETE requests for a pattern.</summary>
     public static RouteHandlerBuilder MapDelete(
@@ -51,8 +58,11 @@ public static class Routes
     private static RequestDelegateResult BindAtFirstRequest(
         Delegate handler, RequestDelegateFactoryOptions options, RequestDelegateMetadataResult? metadata)
     {
-        var bound = new Lazy<RequestDelegate>(
-            () => RequestDelegateFactory.Create(handler, options, metadata).RequestDelegate);
+        var bound = new Lazy<RequestDelegate>(() =>
+        {
+            NullItems.AddTo(options.EndpointBuilder!, handler.Method);
+            return RequestDelegateFactory.Create(handler, options, metadata).RequestDelegate;
+        });
         return new RequestDelegateResult(context => bound.Value(context), metadata?.EndpointMetadata ?? []);
     }
 }

@@ -33,11 +33,13 @@ internal sealed class FailureQueues(
     public static string GetSourceQueue(string errorQueue) => errorQueue[..^"_error".Length];
 
     /// <summary>The arguments of a consumer's queue.</summary>
-    public static IReadOnlyDictionary<string, object> GetArguments(string queue) => new Dictionary<string, object>
+    public static Dictionary<string, object?> GetArguments(string queue) => new()
     {
         ["x-queue-type"] = "quorum",
         ["x-delivery-limit"] = DeliveryLimit,
         ["x-dead-letter-exchange"] = GetErrorQueue(queue),
+        ["x-dead-letter-strategy"] = "at-least-once",
+        ["x-overflow"] = "reject-publish",
     };
 
     /// <summary>
@@ -93,7 +95,8 @@ internal sealed class FailureQueues(
         ["x-overflow"] = "reject-publish",
     };
 
-    private static async Task BindAsync(IChannel channel, string name, CancellationToken cancellation)
+    /// <summary>Binds a queue to an exchange of the same name.</summary>
+    public static async Task BindAsync(IChannel channel, string name, CancellationToken cancellation)
     {
         await channel.ExchangeDeclareAsync(
             name, ExchangeType.Fanout, durable: true, cancellationToken: cancellation);

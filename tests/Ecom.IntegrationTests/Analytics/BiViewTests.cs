@@ -1,5 +1,4 @@
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Setup;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Npgsql;
@@ -51,16 +50,17 @@ public sealed class BiViewTests(AnalyticsFixture analytics) : AnalyticsTest(anal
     public async Task Compose_enables_the_login_while_it_has_a_password()
     {
         var (database, password) = (Analytics.Database.AdministratorConnectionString, $"{Guid.NewGuid()}");
-        var name = new NpgsqlConnectionStringBuilder(database).Database!;
+        await using var administrator = new NpgsqlConnection(database);
+        await administrator.OpenAsync();
         await using var tool = Connect(password);
 
-        await DatabaseSetup.RunAsync(database, name, [], password, default);
+        await new BiLogin(administrator).SetPasswordAsync(password, default);
         Assert.Equal(0, await tool.QuerySingleAsync<long>("select count(*) from bi_visits", null, default));
 
-        await DatabaseSetup.RunAsync(database, name, [], biPassword: "", default);
+        await new BiLogin(administrator).SetPasswordAsync("", default);
         await Assert.ThrowsAsync<PostgresException>(() => tool.ExecuteAsync("select", null, default));
     }
 
     private NpgsqlDataSource Connect(string password) => NpgsqlDataSource.Create(
-        $"{Analytics.Database.ConnectionString};Username={BiLogin.Role};Password={password};Pooling=false");
+        $"{Analytics.Database.ConnectionString};Username=ecom_bi;Password={password};Pooling=false");
 }

@@ -89,7 +89,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         var database = $"{postgres};Pooling=false;Database={EcomSystem.Database}";
         await using var administrator = new NpgsqlConnection(database);
         await administrator.OpenAsync();
-        return $"{database};Username={BiLogin.Role};Password={await new BiLogin(administrator).EnableAsync(default)}";
+        return $"{database};Username=ecom_bi;Password={await new BiLogin(administrator).EnableAsync(default)}";
     }
 
     private void Log(string line) => output.WriteLine($"{DateTime.UtcNow:HH:mm:ss}  {line}");
@@ -216,7 +216,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
             Backup, new RestoreOptions { Replace = true, Up = _built }, StopAfterSwitch, done.Token));
 
         UnfinishedRestore.RequireNone(_fresh);
-        var database = new RestoredDatabase(servers.Postgres, system.Owners);
+        var database = new RestoredDatabase(servers.Postgres, new InstanceFiles(_fresh).Identify(servers.Postgres));
         Assert.Equal(manifest.Events, await database.CountEventsAsync(default));
         Assert.False(await HasLaterProfileAsync());
         Assert.NotNull(await biTool.ExecuteScalarAsync("select count(*) from bi_sales"));

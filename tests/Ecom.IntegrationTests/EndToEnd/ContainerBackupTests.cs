@@ -57,6 +57,7 @@ public sealed class ContainerBackupTests(ManagedServers servers) : IClassFixture
     {
         var lost = await servers.InstallAsync();
         lost.Replace(hashKey: Convert.ToBase64String([.. Enumerable.Repeat(byte.MaxValue, 32)]));
+        await ManagedServers.SetUpAsync(lost);
         await (await StartIngestionAsync(lost)).DisposeAsync();
         var backup = await servers.BackUpAsync(new ContainerFiles(lost));
         var secrets = await servers.InstallAsync();
@@ -99,7 +100,7 @@ public sealed class ContainerBackupTests(ManagedServers servers) : IClassFixture
         await using var administrator = new NpgsqlConnection(servers.Database);
         await administrator.OpenAsync();
         var password = await new BiLogin(administrator).EnableAsync(default);
-        var tool = new NpgsqlConnection($"{servers.Database};Username={BiLogin.Role};Password={password}");
+        var tool = new NpgsqlConnection($"{servers.Database};Username=ecom_bi;Password={password}");
         await tool.OpenAsync();
         return tool;
     }

@@ -32,8 +32,8 @@ public sealed class ManagedServers : IAsyncLifetime
         Addresses = new InfrastructureAddresses
         {
             Postgres = $"{server};Database=postgres;Username=managed;Password={password};Pooling=false;Timeout=60",
-            Redis = await _backends.CreateRedisDatabaseAsync(),
-            RabbitMq = $"{await _backends.CreateVirtualHostAsync()}",
+            Redis = "",
+            RabbitMq = "",
         };
     }
 
@@ -45,20 +45,51 @@ public sealed class ManagedServers : IAsyncLifetime
 
     internal string CreatePath() => Path.Combine(_folder, $"{Guid.NewGuid():N}");
 
-    /// <summary>Replaces the installation with a new one, as the commands secrets and setup leave it.</summary>
-    internal async Task<SecretsFolder> InstallAsync()
+    /// <summary>Returns the same servers with another database, Redis database and virtual host.</summary>
+    internal async Task<InfrastructureAddresses> CreateAddressesAsync(string database) => new()
+    {
+        Postgres = $"{Addresses.Postgres};Database={database}",
+        Redis = await _backends.CreateRedisDatabaseAsync(),
+        RabbitMq = $"{await _backends.CreateVirtualHostAsync()}",
+    };
+
+    internal SecretsFolder CreateSecrets(InfrastructureAddresses addresses)
     {
         var secrets = new SecretsFolder(CreatePath());
         secrets.Ensure(name => name switch
         {
-            "ECOM_POSTGRES" => Addresses.Postgres,
-            "ECOM_REDIS" => Addresses.Redis,
-            "ECOM_RABBITMQ" => Addresses.RabbitMq,
+            "ECOM_POSTGRES" => addresses.Postgres,
+            "ECOM_REDIS" => addresses.Redis,
+            "ECOM_RABBITMQ" => addresses.RabbitMq,
             _ => null,
         });
-        await _postgres.ExecuteAsync($"drop database if exists {EcomSystem.Database} with (force)");
-        await ServiceDatabase.EnsureAsync(Addresses.Postgres, EcomSystem.Database, secrets.Owners, default);
         return secrets;
+    }
+
+    internal static Task SetUpAsync(SecretsFolder secrets, string? biPassword = null)
+    {
+        var given = GivenAddresses.FromEnvironment(secrets.Find);
+        return DatabaseSetup.RunAsync(given, secrets.Identify(given.Postgres!), biPassword, _ => { }, default);
+    }
+
+    /// <summary>Replaces the installation with a new one, as the commands secrets and setup leave it.</summary>
+    internal async Task<SecretsFolder> InstallAsync()
+    {
+        Addresses = await CreateAddressesAsync("postgres");
+        var secrets = CreateSecrets(Addresses);
+        await ExecuteAsync($"drop database if exists {EcomSystem.Database} with (force)");
+        await SetUpAsync(secrets);
+        return secrets;
+    }
+
+    /// <summary>Replaces the installation with a local one, as a release that left no claims created it.</summary>
+    internal async Task<Dictionary<string, SchemaOwner>> InstallReleasedAsync(InstanceDirectory instance)
+    {
+        var owners = DatabaseSession.Schemas.ToDictionary(
+            schema => schema, schema => new SchemaOwner(schema, $"ecom_{schema}", instance.Secret($"ecom_{schema}")));
+        await ExecuteAsync($"drop database if exists {EcomSystem.Database} with (force)");
+        await ServiceDatabase.EnsureAsync(Addresses.Postgres, EcomSystem.Database, [.. owners.Values], default);
+        return owners;
     }
 
     internal async Task<string> BackUpAsync(IInstallationFiles files)
@@ -73,8 +104,13 @@ public sealed class ManagedServers : IAsyncLifetime
     {
         var restore = await DataRestore.PrepareAsync(
             new ContainerFiles(secrets), backup, new RestoreOptions { Replace = replace }, _ => { }, default);
-        await restore.RunAsync(Addresses, _ => { }, default);
+        var given = GivenAddresses.FromEnvironment(secrets.Find);
+        var addresses = Addresses with { Postgres = given.Postgres!, Redis = given.Redis!, RabbitMq = given.RabbitMq! };
+        await restore.RunAsync(addresses, _ => { }, default);
     }
+
+    /// <summary>Runs a statement as the server's superuser.</summary>
+    internal Task ExecuteAsync(string sql) => _postgres.ExecuteAsync(sql);
 
     internal async Task<T?> ReadAsync<T>(string sql)
     {

@@ -27,7 +27,8 @@ public sealed class ReleasedBackupTests(ManagedServers servers) : IClassFixture<
     [InlineData(1, "006")]
     public async Task A_local_backup_of_a_release_is_restored_into_containers(int release, string lastShared)
     {
-        var owners = (await servers.InstallAsync()).Owners.ToDictionary(owner => owner.Schema);
+        var instance = new InstanceDirectory(servers.CreatePath());
+        var owners = await servers.InstallReleasedAsync(instance);
         await servers.ReadAsync<int>("drop schema analytics");
         foreach (var (schema, service, last) in _released)
         {
@@ -35,7 +36,6 @@ public sealed class ReleasedBackupTests(ManagedServers servers) : IClassFixture<
             OldDatabase.MigrateTo(last[release], schema, Assembly.Load($"Ecom.{service}"), database, lastShared);
         }
 
-        var instance = new InstanceDirectory(servers.CreatePath());
         var keys = ApiKeyFile.Ensure(instance);
         instance.WritePrivate("config/shop.json", """{ "baseCurrency": "EUR" }""");
         instance.WritePrivate(GivenSettings.RetentionFile, """{ "Ingestion__KeepLogDays": "0" }""");
@@ -63,7 +63,8 @@ public sealed class ReleasedBackupTests(ManagedServers servers) : IClassFixture<
     [Fact]
     public async Task A_backup_during_an_upgrade_copies_only_the_models_that_the_database_lacks()
     {
-        var owners = (await servers.InstallAsync()).Owners.ToDictionary(owner => owner.Schema);
+        var instance = new InstanceDirectory(servers.CreatePath());
+        var owners = await servers.InstallReleasedAsync(instance);
         Migrate("ingestion", "Ingestion", "110");
         Migrate("training", "Training", "008");
         await servers.ReadAsync<int>($"""
@@ -71,7 +72,6 @@ public sealed class ReleasedBackupTests(ManagedServers servers) : IClassFixture<
             {ArtefactTests.Versions}
             insert into artefact_chunks values ('old', 1, 0, 'model')
             """);
-        var instance = new InstanceDirectory(servers.CreatePath());
         ApiKeyFile.Ensure(instance);
         instance.WritePrivate("storage/training/artefacts/old/1.bin", "model");
         instance.WritePrivate("storage/training/artefacts/old/2.bin", "model");

@@ -84,7 +84,7 @@ public sealed partial class PurchasingTests(PurchasingShop shop) : IClassFixture
 
     [Theory]
     [InlineData("""{"lines":[]}""", "Enter 1 to 2000 lines")]
-    [InlineData("""{"lines":[null]}""", "Enter 1 to 2000 lines")]
+    [InlineData("""{"lines":[null]}""", "Must not be null")]
     [InlineData("""{"lines":[{"quantity":1}]}""", "needs a productId")]
     [InlineData("""{"lines":[{"productId":"bad-cup"}]}""", "order 1 to")]
     [InlineData("""{"lines":[{"productId":"bad-cup","quantity":1,"unitPrice":-1}]}""", "negative")]

@@ -136,7 +136,7 @@ public sealed class RouteTests
         }
     }
 
-    private static IEnumerable<RouteEndpoint> GetRoutes(ServiceHost host) =>
+    internal static IEnumerable<RouteEndpoint> GetRoutes(ServiceHost host) =>
         host.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             .Where(route => route.RoutePattern.RawText?.Contains("/v1/", StringComparison.Ordinal) == true);
 
@@ -146,7 +146,7 @@ public sealed class RouteTests
     private static string GetMediaType(RouteEndpoint route) =>
         route.Metadata.GetMetadata<IAcceptsMetadata>()?.ContentTypes[0] ?? "application/json";
 
-    private static HttpRequestMessage RequestTo(ServiceHost host, RouteEndpoint route, string id)
+    internal static HttpRequestMessage RequestTo(ServiceHost host, RouteEndpoint route, string id)
     {
         var segments = route.RoutePattern.PathSegments.Select(segment =>
             Uri.EscapeDataString(GetValue(segment.Parts.Single(), id)).Replace(".", "%2E", StringComparison.Ordinal));

@@ -1,6 +1,5 @@
 using Dapper;
 using Ecom.Cli.Infrastructure;
-using Ecom.Cli.Setup;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
 using Xunit;
@@ -15,10 +14,10 @@ public sealed class DatabaseSetupTests(Backends backends) : IClassFixture<Backen
         var server = (await backends.CreateEmptyDatabaseAsync("ingestion")).AdministratorConnectionString;
         var database = new NpgsqlConnectionStringBuilder(server).Database!;
         var (old, added) = (CreateOwner("old"), CreateOwner("added"));
-        await DatabaseSetup.RunAsync(server, database, [old], biPassword: null, default);
+        await ServiceDatabase.EnsureAsync(server, database, [old], default);
         await QueryAsync(old, "create table orders as select 'kept' as id");
 
-        await DatabaseSetup.RunAsync(server, database, [old, added], biPassword: null, default);
+        await ServiceDatabase.EnsureAsync(server, database, [old, added], default);
 
         Assert.Equal("kept", await QueryAsync(old, "select id from orders"));
         Assert.Equal("added", await QueryAsync(added, "create table orders (); select current_schema()"));

@@ -70,7 +70,7 @@ public sealed class DoctorTests(Backends backends) : IClassFixture<Backends>
             await server.ExecuteAsync("ACL", arguments);
             var given = new GivenAddresses { Redis = $"{own.Configuration},user=shop,password=secret" };
             return (await DoctorCommand.CheckAsync(given, 1, default))
-                .Where(one => one is { Server: "redis", Status: not FindingStatus.Ok })
+                .Where(one => one is { Server: "redis", Check: not "version", Status: not FindingStatus.Ok })
                 .Select(one => $"{one.Status} {one.Check}");
         }
     }
@@ -103,6 +103,24 @@ public sealed class DoctorTests(Backends backends) : IClassFixture<Backends>
         var findings = await DoctorCommand.CheckAsync(new GivenAddresses { RabbitMq = $"{broker}" }, 1, default);
 
         Assert.Matches("set_permissions -p test-", findings.Single(one => one.Status == FindingStatus.Error).Fix);
+    }
+
+    [Theory]
+    [InlineData("rabbitmq", "3.9.0", "Error")]
+    [InlineData("rabbitmq", "3.10.8", "Warning")]
+    [InlineData("rabbitmq", "4.3.0", "Ok")]
+    [InlineData("postgres", "14.20", "Warning")]
+    [InlineData("postgres", "15.0", "Ok")]
+    [InlineData("redis", "7.0.15", "Warning")]
+    [InlineData("redis", "7.4.1", "Ok")]
+    [InlineData("valkey", "8.0.1", "Ok")]
+    public void A_version_whose_support_has_ended_gets_a_warning(string server, string version, string status)
+    {
+        var report = new ServerReport(server) { Today = new DateOnly(2027, 1, 1) };
+
+        report.RequireVersion("node", Version.Parse(version), new Version(3, 10));
+
+        Assert.Equal(status, $"{Assert.Single(report.Findings).Status}");
     }
 
     private static Task<CommandResult> RunAsync(string postgres, string redis, Uri broker, params string[] options) =>

@@ -97,7 +97,7 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
         await _backends.InitializeAsync();
         var broker = new GivenAddresses { RabbitMq = $"{await _backends.CreateVirtualHostAsync()}" };
         var servers = await new PrivateInfrastructure(instance, forTests: false).StartAsync(broker, _ => { }, default);
-        var databases = await new EcomSystem(instance).CreateDatabaseAsync(servers, default);
+        var databases = await new EcomSystem(instance).CreateDatabaseAsync(servers, _ => { }, default);
         await new ServiceProcesses(instance).AssignPortsAsync(default);
         return new ServiceEnvironment(instance, servers, databases, ApiKeyFile.Ensure(instance), sampleRatio: 0);
     }

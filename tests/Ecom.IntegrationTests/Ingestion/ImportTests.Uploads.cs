@@ -17,7 +17,7 @@ public sealed partial class ImportTests
     [Theory]
     [InlineData("""{"files":[{"name":"a.csv","size":10000000001}]}""", 413, "at most 10,000,000,000")]
     [InlineData("""{"files":[{"name":"a.csv","size":0}]}""", 400, "a.csv is empty")]
-    [InlineData("""{"files":[null]}""", 400, "needs a name")]
+    [InlineData("""{"files":[{"name":"","size":1}]}""", 400, "needs a name")]
     [InlineData("""{"files":[{"name":"a","size":1}],"options":{"timeZone":"Mars"}}""", 400, "not a time zone")]
     [InlineData("""{"files":[{"name":"a","size":1}],"options":{"zone":"UTC"}}""", 400, "not a known field")]
     [InlineData("""{"files":[{"name":"a","size":1}],"options":{"mappings":[null]}}""", 400, "mappings")]

@@ -64,7 +64,7 @@ public sealed class BrokerClusterTests(Backends backends) : IClassFixture<Backen
 
     private static async Task<IEnumerable<string>> FindProblemsAsync(OwnBrokerCluster cluster) =>
         (await DoctorCommand.CheckAsync(new GivenAddresses { RabbitMq = cluster.Address }, 1, default))
-        .Where(finding => finding is { Server: "rabbitmq", Status: not FindingStatus.Ok })
+        .Where(finding => finding is { Server: "rabbitmq", Check: not "version", Status: not FindingStatus.Ok })
         .Select(finding => finding.Check);
 
     private async Task PublishAsync(TrialService service)

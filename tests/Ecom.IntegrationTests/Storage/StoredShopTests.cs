@@ -62,6 +62,31 @@ public sealed class StoredShopTests(IngestionFixture ingestion, Backends backend
     [InlineData("""{"events":["a\u0000"]}""")]
     public Task A_null_is_rejected(string shop) => PutAsync(ingestion.Service, shop, status: 400);
 
+    // Only .NET reads a name with two slashes. It stands for the former names that some servers lack.
+    [Theory]
+    [InlineData("CET", "another summer time .* Write Europe/Brussels instead")]
+    [InlineData("Asia//Calcutta", "does not know .* Write Asia/Kolkata instead")]
+    public async Task A_time_zone_that_PostgreSQL_lacks_or_reads_differently_is_refused(string zone, string advice)
+    {
+        var reply = await ingestion.SendAsync("/v1/shop", $$"""{"timeZone":"{{zone}}"}""", "admin", HttpMethod.Put);
+
+        Assert.Equal(400, reply.Status);
+        Assert.Matches(advice, reply.Body.GetProperty("errors").GetProperty("timeZone")[0].GetString());
+    }
+
+    [Fact]
+    public async Task A_shop_that_has_such_a_zone_starts_and_saves_other_settings()
+    {
+        var database = await backends.CreateFilledDatabaseAsync(
+            "ingestion", """insert into shared_settings values ('shop', '{"timeZone":"CET"}')""");
+        await using var service = await ingestion.StartOnAsync(database);
+
+        await PutAsync(service, """{"name":"New","timeZone":"CET"}""");
+
+        Assert.Equal(("New", "CET"), (GetShop(service).Name, GetShop(service).TimeZone));
+        await PutAsync(service, """{"timeZone":"Europe/Brussels"}""");
+    }
+
     private static ShopOptions GetShop(ServiceHost service) => service.Services.GetRequiredService<Shop>().Description;
 
     private static async Task PutAsync(ServiceHost service, string shop, int status = 200) => Assert.Equal(

@@ -24,6 +24,7 @@ public sealed class ServerChoiceTests : IDisposable
     [InlineData(
         null, "cache:6379", false, "postgres: db.shop:5433 (ECOM_POSTGRES); asked for now: a server of its own")]
     [InlineData("Host=other", "cache:6379", false, "asked for now: other:5432 (ECOM_POSTGRES)")]
+    [InlineData(Database + ";Database=staging", "cache:6379", false, "now: db.shop:5433/staging (ECOM_POSTGRES)")]
     [InlineData(Database, "cache:6379,defaultDatabase=2", false, "redis: cache:6379/0 (ECOM_REDIS)")]
     [InlineData(Database, "cache:6379", true, "rabbitmq: a server of its own; asked for now: a container (--docker)")]
     public void Other_servers_are_rejected_and_both_are_named(string? postgres, string redis, bool docker, string named)
