@@ -1,4 +1,5 @@
 using Ecom.Console.Api;
+using Ecom.Console.Assistants;
 using Ecom.Console.Components;
 using Ecom.Console.Customers;
 using Ecom.Console.Demo;
@@ -11,6 +12,7 @@ using Ecom.Console.Otlp;
 using Ecom.Console.People;
 using Ecom.Console.Products;
 using Ecom.Console.SampleShop;
+using Ecom.Console.SecondFactor;
 using Ecom.Console.Sessions;
 using Ecom.Console.Traces;
 using Ecom.Hosting;
@@ -57,6 +59,7 @@ internal static class Composition
         builder.Services.AddHosted<SamplingJob>();
 
         builder.AddNotifications();
+        builder.Services.AddAssistants();
         builder.Services.AddSingleton<DemoStore>();
         builder.Services.AddSingleton<SampleShopStore>();
         builder.AddSessions();
@@ -71,10 +74,12 @@ internal static class Composition
         app.UseNotFoundPage();
         app.UseAntiforgery();
         app.MapKeys();
+        app.MapAssistants();
         app.MapOtlp();
         app.MapTraces();
         app.MapMetricHistory();
         app.MapSessions();
+        app.MapSecondFactor();
         app.MapPeople();
         app.MapDemo();
         app.MapNotifications();

@@ -27,9 +27,7 @@ public sealed record Resource(ServiceApi Api, string Service, string Path)
     public bool? IsEdit { get; init; }
 
     /// <summary>Adds a query parameter, unless its value is null or empty.</summary>
-    public Resource With(string name, object? value) => Escape(value) is { Length: > 0 } text
-        ? this with { Path = $"{Path}{(Path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{name}={text}" }
-        : this;
+    public Resource With(string name, object? value) => this with { Path = AddQuery(Path, name, value) };
 
     public Resource Because(string? reason) => this with { Reason = reason };
 
@@ -81,6 +79,10 @@ public sealed record Resource(ServiceApi Api, string Service, string Path)
     public Task PatchAsync(object? body) => ChangeAsync(HttpMethod.Patch, body);
 
     public Task DeleteAsync() => ChangeAsync(HttpMethod.Delete, null);
+
+    internal static string AddQuery(string path, string name, object? value) => Escape(value) is { Length: > 0 } text
+        ? $"{path}{(path.Contains('?', StringComparison.Ordinal) ? '&' : '?')}{name}={text}"
+        : path;
 
     /// <summary>Formats a value for a path segment or a query parameter.</summary>
     internal static string Escape(object? value) => value switch

@@ -23,6 +23,14 @@ internal sealed record Account
 
     public DateTimeOffset? LockedUntil { get; set; }
 
+    /// <summary>The encrypted key of the person's authenticator app, or null without a second factor.</summary>
+    public byte[]? AuthenticatorKey { get; init; }
+
+    /// <summary>The hashes of the person's recovery codes, including used ones.</summary>
+    public string[] RecoveryCodes { get; set; } = [];
+
+    public bool HasSecondFactor => AuthenticatorKey is not null;
+
     /// <summary>The subject of the person's audit records.</summary>
     public string Subject => $"person:{Email}";
 

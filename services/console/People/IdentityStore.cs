@@ -1,3 +1,4 @@
+using Ecom.Console.SecondFactor;
 using Ecom.Console.Sessions;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
@@ -10,7 +11,8 @@ namespace Ecom.Console.People;
 /// Lets ASP.NET Core Identity check passwords and lock accounts. Each setter writes at once, so that concurrent wrong
 /// passwords all count. People are added and removed only by <see cref="PersonStore"/>.
 /// </summary>
-internal sealed class IdentityStore(NpgsqlDataSource database, PersonStore people, SignInAudit audit)
+internal sealed partial class IdentityStore(
+    NpgsqlDataSource database, PersonStore people, SecondFactorStore factors, FactorSecrets secrets, SignInAudit audit)
     : IUserPasswordStore<Account>, IUserLockoutStore<Account>
 {
     public Task<Account?> FindByIdAsync(string userId, CancellationToken cancellationToken) =>

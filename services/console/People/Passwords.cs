@@ -8,7 +8,7 @@ internal sealed class Passwords(SignInManager<Account> identity, PersonStore peo
 {
     public const int MinLength = 12;
     public const int MaxLength = 200;
-    public const string LockedMessage = "This account is locked after five wrong passwords. Try again in five minutes.";
+    public const string LockedMessage = "This account is locked after five failed attempts. Try again in five minutes.";
 
     private static readonly Account _nobody = new() { Email = "", Roles = [] };
 
@@ -42,10 +42,17 @@ internal sealed class Passwords(SignInManager<Account> identity, PersonStore peo
         return result.Succeeded && account.Disabled ? SignInResult.NotAllowed : result;
     }
 
-    /// <summary>Sets a password with the token of a link, or in a session whose old password was checked.</summary>
-    /// <returns>The reason why the password was not set, or null.</returns>
-    public async Task<string?> SetAsync(
-        string email, string password, string repeated, string? token, Guid? session, CancellationToken cancellation)
+    /// <summary>Checks a signed-in person's password before a change, and returns why it is rejected or null.</summary>
+    public async Task<string?> ConfirmAsync(string email, string password, CancellationToken cancellation) =>
+        await CheckAsync(email, password, cancellation) switch
+        {
+            { IsLockedOut: true } => LockedMessage,
+            { Succeeded: false } => "The current password is wrong.",
+            _ => null,
+        };
+
+    /// <summary>Returns why a new password is not acceptable, or null.</summary>
+    public async Task<string?> ValidateAsync(string password, string repeated)
     {
         if (password != repeated)
         {
@@ -57,17 +64,30 @@ internal sealed class Passwords(SignInManager<Account> identity, PersonStore peo
             return $"Passwords must be at most {MaxLength} characters.";
         }
 
-        var (users, account) = (identity.UserManager, _nobody with { Email = email });
+        var users = identity.UserManager;
         foreach (var validator in users.PasswordValidators)
         {
-            if (await validator.ValidateAsync(users, account, password) is { Succeeded: false } result)
+            if (await validator.ValidateAsync(users, _nobody, password) is { Succeeded: false } result)
             {
                 return result.Errors.First().Description;
             }
         }
 
+        return null;
+    }
+
+    /// <summary>Sets a password with the token of a link, or in a session whose old password was checked.</summary>
+    /// <returns>The reason why the password was not set, or null.</returns>
+    public async Task<string?> SetAsync(
+        string email, string password, string repeated, string? token, Guid? session, CancellationToken cancellation)
+    {
+        if (await ValidateAsync(password, repeated) is { } problem)
+        {
+            return problem;
+        }
+
         audit.Begin("SetPassword", email);
-        var hash = users.PasswordHasher.HashPassword(account, password);
+        var hash = identity.UserManager.PasswordHasher.HashPassword(_nobody, password);
         return await people.SetPasswordAsync(email, hash, token, session, cancellation)
             ? null
             : "This link has already been used.";

@@ -18,6 +18,9 @@ public sealed record Person
     /// <summary>Whether the person signs in through OpenID Connect, whose groups then decide the roles.</summary>
     public required bool SingleSignOn { get; init; }
 
+    /// <summary>Whether the person has set up an authenticator app.</summary>
+    public bool HasSecondFactor { get; init; }
+
     /// <summary>When the person last signed in, or null if they never have.</summary>
     public DateTimeOffset? LastSignInAt { get; init; }
 }

@@ -19,7 +19,9 @@ internal enum ChangeResult
 /// <summary>Stores people and their roles.</summary>
 internal sealed class PersonStore(NpgsqlDataSource database, OneTimeLinkStore links, TimeProvider clock)
 {
-    private const string Columns = "email, roles, disabled, password_hash, external_id, failed_attempts, locked_until";
+    private const string Columns = "email, roles, disabled, password_hash, external_id, failed_attempts, locked_until, "
+        + "authenticator_key, recovery_codes";
+
     private const string ByEmail = $"select {Columns} from people where email = @email";
 
     public static SortFields<string> SortFields { get; } =
@@ -36,6 +38,7 @@ internal sealed class PersonStore(NpgsqlDataSource database, OneTimeLinkStore li
         var people = await database.QueryAsync<Person>(
             $"""
             select email, roles, external_id is not null as single_sign_on, last_sign_in_at,
+                   authenticator_key is not null as has_second_factor,
                    case when disabled then 'disabled'
                         when locked_until > @now then 'locked'
                         when coalesce(password_hash, external_id) is not null then 'active'
@@ -138,6 +141,7 @@ internal sealed class PersonStore(NpgsqlDataSource database, OneTimeLinkStore li
     }
 
     /// <summary>Stores a password hash, unlocks the account, and ends its link and its other sessions.</summary>
+    /// <remarks>Wrong codes stay counted, so that new passwords give no further guesses.</remarks>
     /// <returns>False if a token is given, but its link no longer works.</returns>
     public async Task<bool> SetPasswordAsync(
         string email, string hash, string? token, Guid? keptSession, CancellationToken cancellation)
@@ -145,7 +149,11 @@ internal sealed class PersonStore(NpgsqlDataSource database, OneTimeLinkStore li
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await connection.ExecuteAsync(
-            "update people set password_hash = @hash, failed_attempts = 0, locked_until = null where email = @email",
+            """
+            update people set password_hash = @hash where email = @email;
+            update people set failed_attempts = 0, locked_until = null
+            where email = @email and authenticator_key is null
+            """,
             new { email, hash },
             cancellation);
         if (token is not null && !await links.TryUseAsync(connection, token, cancellation))

@@ -24,6 +24,9 @@ public sealed record Session
 
     public bool SingleSignOn { get; init; }
 
+    /// <summary>Whether the person gave a one-time code.</summary>
+    public bool HasSecondFactor { get; init; }
+
     public byte[]? KeyHash { get; init; }
 
     public DateTimeOffset ExpiresAt { get; init; }

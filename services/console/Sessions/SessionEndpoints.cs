@@ -1,4 +1,5 @@
 using Ecom.Console.People;
+using Ecom.Console.SecondFactor;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Antiforgery;
@@ -28,14 +29,13 @@ internal static class SessionEndpoints
         HttpContext context,
         ApiKeys keys,
         Passwords passwords,
+        PendingSignIns signIns,
         SessionCookies cookies,
         LoginLimit limit)
     {
-        var session = email is null
-            ? new Session { KeyHash = keys.Find(key?.Trim() ?? "")?.Hash }
-            : new Session { Email = Account.Normalize(email) };
+        var keySession = new Session { KeyHash = keys.Find(key?.Trim() ?? "")?.Hash };
         var rejection = !limit.TryAcquire(context.Connection.RemoteIpAddress) ? "wait"
-            : email is null ? (Access.AllowsAnything(session.ToPrincipal(keys)) ? null : "refused")
+            : email is null ? (Access.AllowsAnything(keySession.ToPrincipal(keys)) ? null : "refused")
             : await passwords.CheckAsync(email, password ?? "", context.RequestAborted) switch
             {
                 { Succeeded: true } => null,
@@ -50,7 +50,12 @@ internal static class SessionEndpoints
                 SignInPaths.GetLogin(rejection, returnUrl, Account.IsEmail(email) ? email : null));
         }
 
-        await cookies.SignInAsync(context, session, email is null ? "API key" : "Password");
+        if (email is not null)
+        {
+            return TypedResults.LocalRedirect(await signIns.ContinueAsync(context, email, "Password", returnUrl));
+        }
+
+        await cookies.SignInAsync(context, keySession, "API key");
         return TypedResults.LocalRedirect(SignInPaths.GetLocal(returnUrl));
     }
 

@@ -1,4 +1,6 @@
+using Ecom.Console.Assistants;
 using Ecom.Console.People;
+using Ecom.Console.SecondFactor;
 using Ecom.Hosting;
 using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Authentication;
@@ -20,6 +22,7 @@ internal static class SessionServices
         services.AddAuthentication()
             .AddPolicyScheme(KeyOrSession, null, scheme => scheme.ForwardDefaultSelector = SelectScheme)
             .AddCookie(Session.Scheme, SessionCookies.Configure)
+            .AddCookie(PendingSignIns.Scheme, PendingSignIns.Configure)
             .AddSingleSignOn(builder.Configuration);
         services.PostConfigure<AuthenticationOptions>(schemes => schemes.DefaultScheme = KeyOrSession);
         services.AddAuthorization(Access.AddPolicies);
@@ -33,7 +36,10 @@ internal static class SessionServices
         services.AddSingleton<DataProtectionKeyStore>().AddOptions<KeyManagementOptions>()
             .Configure<DataProtectionKeyStore>((keys, store) => keys.XmlRepository = store);
 
-        services.AddIdentityCore<Account>(Passwords.Configure).AddUserStore<IdentityStore>().AddSignInManager();
+        services.AddIdentityCore<Account>(Passwords.Configure).AddUserStore<IdentityStore>().AddSignInManager()
+            .AddTokenProvider<AuthenticatorTokenProvider<Account>>(TokenOptions.DefaultAuthenticatorProvider);
+        services.AddScoped<Authenticators>().AddScoped<PendingSignIns>();
+        services.AddSingleton<SecondFactorStore>().AddSingleton<FactorSecrets>();
         services.AddScoped<Passwords>();
         services.AddSingleton<PersonStore>();
         services.AddSingleton<OneTimeLinkStore>();
@@ -67,7 +73,7 @@ internal static class SessionServices
     // The API accepts only keys and tokens, so a browser's cookie can never be used against it. Scripts and styles are
     // public, and need no query for the session.
     private static string SelectScheme(HttpContext context) =>
-        context.Request.Path.StartsWithSegments("/v1")
+        context.Request.Path.StartsWithSegments("/v1") || context.Request.Path.StartsWithSegments(McpEndpoints.Path)
         || context.GetEndpoint()?.Metadata.GetMetadata<StaticAssetDescriptor>() is not null
             ? ApiKeys.Scheme
             : Session.Scheme;

@@ -17,7 +17,7 @@ public sealed partial class SessionStore(
 
     private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Returns a session, even an expired one, or null if it has been ended.</summary>
+    /// <summary>Returns a session, even an expired one, or null if it has ended or lacks a needed factor.</summary>
     public async Task<Session?> FindAsync(Guid id)
     {
         var session = copies.Get<Session>(id);
@@ -27,10 +27,13 @@ public sealed partial class SessionStore(
             {
                 session = await database.QuerySingleOrDefaultAsync<Session>(
                     """
-                    select id, cookie_id, email, key_hash, expires_at, max_expires_at,
+                    select id, cookie_id, email, key_hash, expires_at, max_expires_at, has_second_factor,
                            coalesce(roles, '{}') as roles, external_id is not null as single_sign_on
                     from sessions left join people using (email)
                     where id = @id and disabled is not true
+                      and case when email is null or external_id is not null then true
+                               when authenticator_key is not null then has_second_factor
+                               else not exists (select from sign_in_policy where require_second_factor) end
                     """,
                     new { id },
                     cancellation);
@@ -57,10 +60,11 @@ public sealed partial class SessionStore(
                 cancellation);
             await connection.ExecuteAsync(
                 """
-                insert into sessions (id, cookie_id, email, key_hash, expires_at, max_expires_at)
-                values (@Id, @CookieId, @Email, @KeyHash, @ExpiresAt, @MaxExpiresAt)
+                insert into sessions (id, cookie_id, email, key_hash, expires_at, max_expires_at, has_second_factor)
+                values (@Id, @CookieId, @Email, @KeyHash, @ExpiresAt, @MaxExpiresAt, @HasSecondFactor)
                 on conflict (id) do update
-                set cookie_id = @CookieId, expires_at = @ExpiresAt, max_expires_at = @MaxExpiresAt
+                set cookie_id = @CookieId, expires_at = @ExpiresAt, max_expires_at = @MaxExpiresAt,
+                    has_second_factor = @HasSecondFactor
                 """,
                 session,
                 cancellation);

@@ -1,4 +1,5 @@
 using Ecom.IntegrationTests.Infrastructure;
+using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
@@ -11,3 +12,7 @@ public sealed class EmptyShop() : TestShop(NewId("empty"), keptFolder: null)
 
     protected override Task RemoveAsync() => Services.DisposeAsync().AsTask();
 }
+
+/// <summary>Shares one such system between classes that don't read each other's data.</summary>
+[CollectionDefinition(nameof(EmptyShop))]
+public sealed class SharedEmptyShop : ICollectionFixture<EmptyShop>;

@@ -91,6 +91,7 @@ public sealed class PeopleTests(DemoShop shop)
         var admin = shop.As(Roles.Admin, 2);
         using var forms = new SignInForms(shop.Console);
         var first = await shop.InviteAsync(_email.ToUpperInvariant(), Roles.Viewer, admin);
+        await admin.DeleteAsync("console", $"/v1/people/{_email}/second-factor");
         await shop.ConsoleDatabase.ExecuteAsync(
             "update one_time_links set expires_at = now() where email = @email", new { email = _email }, default);
         Assert.Contains("link has expired", await forms.SetPasswordAsync(first), StringComparison.Ordinal);
