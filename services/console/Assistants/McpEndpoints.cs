@@ -26,6 +26,18 @@ internal static class McpEndpoints
         .WithTools<FraudTools>()
         .WithRequestFilters(filters => filters.AddCallToolFilter(ToolErrors.Explain));
 
-    public static void MapAssistants(this IEndpointRouteBuilder app) =>
-        app.MapMcp(Path).RequireScope(Scopes.View).ExcludeFromDescription();
+    public static void MapAssistants(this IEndpointRouteBuilder app)
+    {
+        var mcp = app.MapGroup(Path).RequireScope(Scopes.View).ExcludeFromDescription();
+        mcp.MapMcp();
+
+        // Clients ask for a stream of events, and report any other refusal as an error.
+        mcp.MapGet("", (HttpResponse response) =>
+        {
+            response.Headers.Allow = HttpMethods.Post;
+            return TypedResults.Problem(
+                "Connect an MCP client with the transport Streamable HTTP.",
+                statusCode: StatusCodes.Status405MethodNotAllowed);
+        });
+    }
 }

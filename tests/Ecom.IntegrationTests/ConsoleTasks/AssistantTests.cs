@@ -189,7 +189,9 @@ public sealed class AssistantTests(EmptyShop shop)
             Track("Order Completed", back, new { order_id = $"{Buyer}-{back}", coupon = Buyer, products }),
         });
         await Admin.PostAsync("ingestion", "/v1/batch", new { batch });
-        await Admin.PostAsync("fraud", "/v1/lists/blocked-emails/entries", new { value = email, reason = "Theft" });
+        await Admin.PostAsync(
+            "fraud", "/v1/lists", new { name = "thieves", entity = "email", action = "Block", description = "Theft" });
+        await Admin.PostAsync("fraud", "/v1/lists/thieves/entries", new { value = email, reason = "Theft" });
         await Admin.PostAsync(
             "fraud",
             "/v1/assess",
