@@ -44,11 +44,17 @@ internal static class Scores
             : null;
 
     /// <summary>Scores the mean price of a product, whose lines are taken to vary by a tenth.</summary>
-    public static double? Price(SumPair pair) =>
-        (pair.Before.Price, pair.After.Price) is (double before and > 0, { } after)
-            ? 10 * Math.Log(Math.Max(0.01, after / before))
-                / Math.Sqrt((1.0 / pair.Before.Orders) + (1.0 / pair.After.Orders))
-            : null;
+    public static double? Price(SumPair pair)
+    {
+        if ((pair.Before.Price, pair.After.Price) is not (double before and > 0, { } after))
+        {
+            return null;
+        }
+
+        var logChange = Math.Log(Math.Max(0.01, after / before));
+        var standardError = 0.1 * Math.Sqrt((1.0 / pair.Before.Orders) + (1.0 / pair.After.Orders));
+        return logChange / standardError;
+    }
 
     private static double GetRatio(SumPair pair, Func<Sums, long>? exposure) =>
         exposure is null ? 1 : (double)exposure(pair.After) / exposure(pair.Before);

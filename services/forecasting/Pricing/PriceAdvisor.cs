@@ -176,12 +176,15 @@ internal sealed class PriceAdvisor(Offer offer)
     {
         var (daily, dispersion) = (offer.Units / Offer.Days, offer.Dispersion ?? UsualDispersion);
         var ideal = PriceTestDesign.Propose(_today, offer.BreakEven, daily, dispersion, offer.Elasticity).TestPrice;
+        double Step(long price) => Math.Abs(price - _today);
+        bool IsAllowed(long price) => _limits.All(limit => limit.Name == TriedPrices || limit.Allows(price));
+        bool MayPay(long price) =>
+            offer.Elasticity is null || offer.GetGain(price, Math.Sign(price - _today)) > MinTestGain * Margin;
+        bool GoesOtherWay(long price) => price > _today != ideal > _today;
         var other = Candidates
-            .Where(price => Math.Abs(price - _today) >= MinTestChange * _today
-                && _limits.All(limit => limit.Name == TriedPrices || limit.Allows(price))
-                && (offer.Elasticity is null || offer.GetGain(price, Math.Sign(price - _today)) > MinTestGain * Margin))
-            .OrderBy(price => price > _today != ideal > _today)
-            .ThenBy(price => Math.Abs(Math.Abs(price - _today) - Math.Abs(ideal - _today)))
+            .Where(price => Step(price) >= MinTestChange * _today && IsAllowed(price) && MayPay(price))
+            .OrderBy(GoesOtherWay)
+            .ThenBy(price => Math.Abs(Step(price) - Step(ideal)))
             .FirstOrDefault();
         if (other == 0)
         {

@@ -53,10 +53,15 @@ internal sealed record PaymentMatch
     private bool SharesId(PaymentAttempted report) => report.OtherIds?.Any(HasId) == true;
 
     // A system reports each attempt under one id, so its second id is a second attempt.
-    private bool CanBe(PaymentAttempted report) => (Succeeded is null || Succeeded != !report.Succeeded)
-        && (!Reporters.Contains(report.ReportedBy ?? Checkout)
-            || (report.ReportedBy is null && report.OtherIds?.Contains(PaymentId) == true)
-            || (report is { ReportedBy: "shop", Succeeded: true } && report.OrderId == OrderId && SharesId(report)));
+    private bool CanBe(PaymentAttempted report)
+    {
+        var hasOtherOutcome = Succeeded is not null && Succeeded == !report.Succeeded;
+        var isNewReporter = !Reporters.Contains(report.ReportedBy ?? Checkout);
+        var isNamedByCheckout = report.ReportedBy is null && report.OtherIds?.Contains(PaymentId) == true;
+        var isConfirmedByShop =
+            report is { ReportedBy: "shop", Succeeded: true } && report.OrderId == OrderId && SharesId(report);
+        return !hasOtherOutcome && (isNewReporter || isNamedByCheckout || isConfirmedByShop);
+    }
 
     private bool Fits(PaymentAttempted report)
     {

@@ -168,12 +168,18 @@ internal sealed class RuleSet
     }
 
     // A cleared rule takes its group with it, or the next strongest rule would report the same evidence.
-    private bool IsSilenced(PreparedRule rule, IReadOnlyList<string> cleared) =>
-        cleared.Count > 0 && rule.Action != RuleAction.Allow && rule.Named.Version > 0
-        && (cleared.Contains(rule.Named.Code)
-            || (rule.ReadsModel && cleared.Contains(ModelReasons.Prefix))
-            || (!rule.IsHardEvidence
-                && _rules.Any(other => other.Evidence == rule.Evidence && cleared.Contains(other.Named.Code))));
+    private bool IsSilenced(PreparedRule rule, IReadOnlyList<string> cleared)
+    {
+        if (cleared.Count == 0 || rule.Action == RuleAction.Allow || rule.Named.Version <= 0)
+        {
+            return false;
+        }
+
+        var isModelCleared = rule.ReadsModel && cleared.Contains(ModelReasons.Prefix);
+        var isGroupCleared = !rule.IsHardEvidence
+            && _rules.Any(other => other.Evidence == rule.Evidence && cleared.Contains(other.Named.Code));
+        return cleared.Contains(rule.Named.Code) || isModelCleared || isGroupCleared;
+    }
 
     private string GetEvidenceGroup(NamedRule rule) => rule.Rule switch
     {

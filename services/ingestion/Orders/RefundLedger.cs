@@ -195,16 +195,23 @@ internal sealed record RefundReport
     }
 
     /// <summary>Returns whether two reports are attempts to send one refund under different message ids.</summary>
-    public bool Retries(RefundReport other) => LacksId && other.LacksId && (MayBeRetried || other.MayBeRetried)
-        && IsFailed == other.IsFailed
-        && (Refund.RefundedAt - other.Refund.RefundedAt).Duration().TotalDays <= RetryDays
-        && (Refund.Total.Amount, Refund.Total.Currency) == (other.Refund.Total.Amount, other.Refund.Total.Currency)
-        && Refund.Lines.Select(line => (line.ProductId, line.Quantity))
-            .SequenceEqual(other.Refund.Lines.Select(line => (line.ProductId, line.Quantity)));
+    public bool Retries(RefundReport other)
+    {
+        var (first, second) = (Refund, other.Refund);
+        var mayBeRetry = LacksId && other.LacksId && (MayBeRetried || other.MayBeRetried) && IsFailed == other.IsFailed;
+        var isSoonAfter = (first.RefundedAt - second.RefundedAt).Duration().TotalDays <= RetryDays;
+        var isSameTotal = (first.Total.Amount, first.Total.Currency) == (second.Total.Amount, second.Total.Currency);
+        return mayBeRetry && isSoonAfter && isSameTotal
+            && first.Lines.Select(line => (line.ProductId, line.Quantity))
+                .SequenceEqual(second.Lines.Select(line => (line.ProductId, line.Quantity)));
+    }
 
-    public bool Repeats(RefundReport other) => Ledger == other.Ledger && IsCumulative == other.IsCumulative
-        && (IsCumulative
-            ? PaymentId == other.PaymentId && Refund.Total.Amount == other.Refund.Total.Amount
-            : Refund.RefundId == other.Refund.RefundId
-                || (IsFull && other.IsFull && ReportedBy is not null && (AsOf ?? other.AsOf) is null));
+    public bool Repeats(RefundReport other)
+    {
+        var isSameKind = Ledger == other.Ledger && IsCumulative == other.IsCumulative;
+        var isSameTotal = PaymentId == other.PaymentId && Refund.Total.Amount == other.Refund.Total.Amount;
+        var areUndatedFullRefunds = IsFull && other.IsFull && ReportedBy is not null && (AsOf ?? other.AsOf) is null;
+        var isSameRefund = Refund.RefundId == other.Refund.RefundId || areUndatedFullRefunds;
+        return isSameKind && (IsCumulative ? isSameTotal : isSameRefund);
+    }
 }

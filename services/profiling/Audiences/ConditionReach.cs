@@ -108,10 +108,10 @@ internal sealed class ConditionReach
     private bool IsPossible()
     {
         var (last, first) = (Value(_sinceOrder), Value(_sinceFirstOrder));
-        return (Value(_orders) is not { } orders || last is not { } known || orders > 0 != double.IsNaN(known))
-            && (Value(_orders) is not { } some || first is not { } day || some > 0 != double.IsNaN(day))
-            && (last is not { } later || first is not { } earlier
-                || (double.IsNaN(later) ? double.IsNaN(earlier) : earlier >= later));
+        bool FitsOrders(double? since) =>
+            Value(_orders) is not { } orders || since is not { } time || orders > 0 != double.IsNaN(time);
+        var areInOrder = last is null || first is null || (last is double.NaN ? first is double.NaN : first >= last);
+        return FitsOrders(last) && FitsOrders(first) && areInOrder;
     }
 
     private double? Value(int slot) => slot < 0 ? null : _numbers[slot];

@@ -97,10 +97,14 @@ public static class PaymentSignals
     // Anybody can type a customer's e-mail and billing address, so their past counts only beside other proof.
     private static void DistrustTypedDetails(Context context)
     {
-        var (address, isShipped) = (context[EntityKind.Address], context.Payment.ShippingAddress is not null);
-        if (context[EntityKind.Email] is not { AgeDays: >= 1 } mailbox || IsReturning(context[EntityKind.Customer])
-            || mailbox.SharesBuyerWith(context[EntityKind.Card]) || mailbox.SharesBuyerWith(context[EntityKind.Device])
-            || (isShipped && !(context.Payment.GiftCards > 0) && mailbox.SharesBuyerWith(address)))
+        if (context[EntityKind.Email] is not { AgeDays: >= 1 } mailbox || IsReturning(context[EntityKind.Customer]))
+        {
+            return;
+        }
+
+        bool IsKnown(EntityKind kind) => mailbox.SharesBuyerWith(context[kind]);
+        var isAllShipped = context.Payment is { ShippingAddress: not null, GiftCards: not > 0 };
+        if (IsKnown(EntityKind.Card) || IsKnown(EntityKind.Device) || (isAllShipped && IsKnown(EntityKind.Address)))
         {
             return;
         }

@@ -45,11 +45,13 @@ internal static class DiscountInference
         // In a column with "10%" and "5.00", only the values with a sign are percentages.
         var isMixed = hasSign && draft.Product is not null && !column.Terms.Overlaps([Percent, "rate"])
             && texts.Any(text => IsNotZero(text) && !text.EndsWith('%'));
+        var areFractions = values.All(value => value <= 1) && values.Any(value => value < 1);
+        bool MayBePerLine() => AmountInference.VariesWithinOrders(draft, column)
+            || draft.Sample.GroupRows(draft[Targets.Order]).Length == 0 || draft[Targets.Time] is null;
         var likely = isMixed ? OfLine
-            : !hasSign && !isAmount && values.All(value => value <= 1) && values.Any(value => value < 1) ? Share
+            : !hasSign && !isAmount && areFractions ? Share
             : isRate || (!isAmount && LooksLikePercent(column, values)) ? Percent
-            : draft.Product is not null && (AmountInference.VariesWithinOrders(draft, column)
-                || draft.Sample.GroupRows(draft[Targets.Order]).Length == 0 || draft[Targets.Time] is null) ? OfLine
+            : draft.Product is not null && MayBePerLine() ? OfLine
             : OfOrder;
         var isAnswered = draft.FindAnswer(QuestionId) is not null;
         if (!isAnswered && (values.Length == 0 || IsReadByPreset(draft, column, likely, isRate)))

@@ -124,10 +124,12 @@ internal sealed class TableJoins(IReadOnlyList<MappingDraft> drafts)
         var refersToTable = (isKnown && table.Kind is not null) || (table.Sample.Stem.Length > 1
             && reference.Key
                 .StartsWith(ColumnName.Normalise(table.Sample.Stem).TrimEnd('s'), StringComparison.Ordinal));
-        return table.Sample.Columns.Where(key => (key == table[target] && isKnown) || (!table.IsFixed && key.IsUnique
-            && (key.Key == reference.Key
-                || (refersToTable && (key.Is("id") || FieldNames.Rank(key, target) is not null))
-                || (!reference.IsNumber && !reference.IsTime && key.Distinct.Overlaps(reference.Distinct)))))
+        bool IsNamedAsId(SampledColumn key) => key.Is("id") || FieldNames.Rank(key, target) is not null;
+        bool HasFittingName(SampledColumn key) => key.Key == reference.Key || (refersToTable && IsNamedAsId(key));
+        bool SharesTexts(SampledColumn key) =>
+            !reference.IsNumber && !reference.IsTime && key.Distinct.Overlaps(reference.Distinct);
+        bool MayBeKey(SampledColumn key) => !table.IsFixed && key.IsUnique && (HasFittingName(key) || SharesTexts(key));
+        return table.Sample.Columns.Where(key => (isKnown && key == table[target]) || MayBeKey(key))
             .OrderBy(key => key.Key != reference.Key).ThenBy(key => key != table[target]);
     }
 

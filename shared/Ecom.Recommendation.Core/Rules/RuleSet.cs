@@ -374,9 +374,10 @@ internal sealed partial class RuleSet
         public bool Matches(in RuleCandidate candidate)
         {
             var master = candidate.Master;
-            return (_products is null || _products.Contains(candidate.ProductId)
-                    || (master?.GroupId is { } group && _products.Contains(group))
-                    || (master?.Ancestry is { } ancestry && _products.Overlaps(ancestry.OuterIds)))
+            var isListed = _products is null || _products.Contains(candidate.ProductId)
+                || (master?.GroupId is { } group && _products.Contains(group))
+                || (master?.Ancestry is { } ancestry && _products.Overlaps(ancestry.OuterIds));
+            return isListed
                 && (_brands is null || (master?.Brand is { } brand && _brands.Contains(brand)))
                 && (_anyCategory || master?.IsInAny(_when.Categories) is true)
                 && IsWithin(master?.Price, _when.PriceFrom, _when.PriceTo)

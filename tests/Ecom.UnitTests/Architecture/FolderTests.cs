@@ -30,6 +30,7 @@ public sealed class FolderTests
             "Forecasts", "Histories", "Seasons", "Variants", "Demand", "Backtests", "Refresh", "Outlooks", "PricePlans",
             "Purchasing", "Reorders", "BuyingPlans", "Pricing", "PriceTests", "Markdowns", "PlanFiles",
         ],
+        ["FeatureStore"] = ["Events", "Features", "Customers", "Recovery", "TrainingSets"],
         ["Training"] = ["Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring"],
         ["Profiling"] =
         [

@@ -88,9 +88,16 @@ internal static class OfferHistory
     }
 
     // A short dip that returns to the same price (Nakamura and Steinsson, "Five facts about prices", 2008).
-    private static bool IsShortSale(SeenPrice[] seen, int at) =>
-        at > 0 && at < seen.Length - 1 && seen[at] is { Days: <= MaxSaleDays, MatchesCatalogue: false } dip
-        && seen[at - 1].Period.Price == seen[at + 1].Period.Price
-        && dip.Level < seen[at - 1].Level - 1 && dip.Period.Price < seen[at - 1].Period.Price
-        && seen[at - 1].Days + seen[at + 1].Days >= 3 * dip.Days;
+    private static bool IsShortSale(SeenPrice[] seen, int at)
+    {
+        if (at <= 0 || at >= seen.Length - 1 || seen[at].MatchesCatalogue)
+        {
+            return false;
+        }
+
+        var (before, dip, after) = (seen[at - 1], seen[at], seen[at + 1]);
+        var isClearlyLower = dip.Level < before.Level - 1 && dip.Period.Price < before.Period.Price;
+        var isShort = dip.Days <= MaxSaleDays && before.Days + after.Days >= 3 * dip.Days;
+        return isClearlyLower && isShort && before.Period.Price == after.Period.Price;
+    }
 }
