@@ -3,7 +3,7 @@
 #   docker compose up -d --build           starts an empty shop, with its console at http://127.0.0.1:5108
 #   docker compose run --rm ecom status    runs a command
 #   docker compose down [--volumes]        stops everything [and deletes its data]
-# Every port is bound to the loopback address.
+# Every port except the proxy's is bound to the loopback address.
 
 x-container: &container
   restart: unless-stopped
@@ -36,11 +36,17 @@ x-command: &command
     ECOM_BROWSER_RECOMMENDATION_URL: http://127.0.0.1:${RECOMMENDATION_PORT:-5104}
     ECOM_SECRETS: .local/compose
     ECOM_HOME: .local/compose
+    PUBLIC_DOMAIN: ${PUBLIC_DOMAIN:-}
   # Large imports need /tmp on disk. The tmpfs replaces an anonymous volume of the base image.
   volumes: [".:/checkout", "command:/tmp"]
   tmpfs: [/var/lib/postgresql/data]
 
 x-settings: &settings ${SETTINGS_FILE:-deploy/compose/settings.env}
+
+# Only the services behind the proxy have these two. Compose cannot leave out an entry of a list, so without a domain
+# they join a spare network. The fixed subnet then does not exist, and cannot collide with another installation's.
+x-https: &https deploy/compose/https.env
+x-edge: &edge [default, "edge${PUBLIC_DOMAIN:+-https}"]
 
 x-service: &service
   <<: *container
@@ -67,7 +73,7 @@ services:
   # Generates the missing secrets and exits. Each server and service mounts only its own folder of them.
   secrets:
     <<: *command
-    build: { context: ., dockerfile: deploy/Dockerfile, target: cli }
+    build: { context: ., dockerfile: deploy/Dockerfile, target: cli, args: [POSTGRES_VERSION] }
     command: [secrets, .local/compose, --compose]
     network_mode: none
     depends_on: {}
@@ -107,10 +113,13 @@ services:
 
   postgres:
     <<: *container
-    image: postgres:15
+    build: { context: ., dockerfile: deploy/Dockerfile, target: postgres, args: [POSTGRES_VERSION] }
     shm_size: 256m
+    entrypoint: [sh, /ecom/postgres.sh, docker-entrypoint.sh]
     command: postgres -c config_file=/ecom/postgresql.conf
     environment:
+      # From version 18, the image's default is outside the volume.
+      PGDATA: /var/lib/postgresql/data
       POSTGRES_DB: ecom
       POSTGRES_USER: postgres
       POSTGRES_PASSWORD_FILE: /run/secrets/password
@@ -118,6 +127,7 @@ services:
     volumes:
       - postgres:/var/lib/postgresql/data
       - ./.local/compose/postgres:/run/secrets:ro
+      - ./deploy/compose/postgres.sh:/ecom/postgres.sh:ro
       - ./deploy/settings/postgresql.conf:/ecom/postgresql.conf:ro
     healthcheck:
       # Check over TCP, because the temporary server of the first start listens only on a Unix socket.
@@ -128,7 +138,7 @@ services:
 
   redis:
     <<: *container
-    image: redis:7
+    image: redis:8.2
     # The image's entry point switches from root to the user redis.
     command: sh /ecom/redis.sh docker-entrypoint.sh redis-server /ecom/redis.conf
     volumes:
@@ -145,8 +155,9 @@ services:
 
   rabbitmq:
     <<: *container
-    # 4.2 is the last series that opens the data of 3.13, which earlier versions of this file ran.
-    image: rabbitmq:4.2-management
+    build: { context: ., dockerfile: deploy/Dockerfile, target: rabbitmq, args: [RABBITMQ_VERSION] }
+    entrypoint: [sh, /ecom/rabbitmq.sh, docker-entrypoint.sh]
+    command: rabbitmq-server
     # RabbitMQ stores its data under the host name, so the name must be stable.
     hostname: rabbitmq
     environment:
@@ -154,6 +165,7 @@ services:
     volumes:
       - rabbitmq:/var/lib/rabbitmq
       - ./.local/compose/rabbitmq:/run/secrets:ro
+      - ./deploy/compose/rabbitmq.sh:/ecom/rabbitmq.sh:ro
       - ./deploy/settings/rabbitmq.conf:/etc/rabbitmq/conf.d/20-ecom.conf:ro
     tmpfs: [/tmp, /var/log/rabbitmq]
     healthcheck:
@@ -168,7 +180,8 @@ services:
     image: ecom-ingestion
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: ingestion } }
     mem_limit: ${INGESTION_MEMORY:-512m}
-    env_file: [deploy/helm/settings/services.env, deploy/helm/settings/ingestion.env, *settings]
+    env_file: [deploy/helm/settings/services.env, *https, deploy/helm/settings/ingestion.env, *settings]
+    networks: *edge
     environment:
       <<: *environment
       # Imports sort in temporary files, and files in /tmp count as memory.
@@ -187,9 +200,10 @@ services:
   training:
     <<: *service
     image: ecom-training
-    build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: training } }
-    # The packages of LightGBM and libtorch have no build for arm64.
-    platform: linux/amd64
+    build:
+      context: .
+      dockerfile: deploy/Dockerfile
+      args: { DEEP_MODELS: "${DEEP_MODELS:-false}", SERVICE: training }
     mem_limit: ${TRAINING_MEMORY:-4g}
     env_file: [deploy/helm/settings/services.env, deploy/helm/settings/training.env, *settings]
     ports: ["127.0.0.1:${TRAINING_PORT:-5103}:8080"]
@@ -200,6 +214,8 @@ services:
     image: ecom-recommendation
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: recommendation } }
     mem_limit: ${RECOMMENDATION_MEMORY:-512m}
+    env_file: [deploy/helm/settings/services.env, *https, *settings]
+    networks: *edge
     ports: ["127.0.0.1:${RECOMMENDATION_PORT:-5104}:8080"]
     volumes: ["./.local/compose/recommendation:/run/secrets:ro", "recommendation:/data"]
 
@@ -207,8 +223,6 @@ services:
     <<: *service
     image: ecom-forecasting
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: forecasting } }
-    # The package of LightGBM has no build for arm64.
-    platform: linux/amd64
     mem_limit: ${FORECASTING_MEMORY:-2g}
     ports: ["127.0.0.1:${FORECASTING_PORT:-5105}:8080"]
     volumes: ["./.local/compose/forecasting:/run/secrets:ro", "forecasting:/data"]
@@ -227,7 +241,8 @@ services:
     image: ecom-fraud
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: fraud } }
     mem_limit: ${FRAUD_MEMORY:-512m}
-    env_file: [deploy/helm/settings/services.env, deploy/helm/settings/fraud.env, *settings]
+    env_file: [deploy/helm/settings/services.env, *https, deploy/helm/settings/fraud.env, *settings]
+    networks: *edge
     ports: ["127.0.0.1:${FRAUD_PORT:-5107}:8080"]
     volumes: ["./.local/compose/fraud:/run/secrets:ro", "fraud:/data"]
 
@@ -245,8 +260,33 @@ services:
     image: ecom-console
     build: { context: ., dockerfile: deploy/Dockerfile, args: { SERVICE: console } }
     mem_limit: ${CONSOLE_MEMORY:-512m}
+    env_file: [deploy/helm/settings/services.env, *https, *settings]
+    networks: *edge
     ports: ["127.0.0.1:${CONSOLE_PORT:-5108}:8080"]
     volumes: ["./.local/compose/console:/run/secrets:ro", "console:/data"]
+
+  proxy:
+    <<: *container
+    profiles: [https]
+    image: caddy:2
+    cap_drop: [ALL]
+    cap_add: [NET_BIND_SERVICE]
+    mem_limit: ${PROXY_MEMORY:-256m}
+    command: [sh, -c, ': "$${PUBLIC_DOMAIN:?Set it in .env.}"; exec caddy run --config /etc/caddy/Caddyfile']
+    environment:
+      PUBLIC_DOMAIN: ${PUBLIC_DOMAIN:-}
+      # No client has the default address.
+      SHOP_SERVERS: ${SHOP_SERVERS:-0.0.0.0/32}
+      CADDY_OPTION: ${CADDY_OPTION:-}
+    # Only IPv4, because Docker would relay IPv6 from its own address, and so hide the visitors'.
+    ports: ["${HTTP_LISTEN:-0.0.0.0:80}:80", "${HTTPS_LISTEN:-0.0.0.0:443}:443"]
+    networks:
+      edge-https: { ipv4_address: "${PROXY_NETWORK:-10.213.87}.254" }
+    volumes: ["./deploy/compose/Caddyfile:/etc/caddy/Caddyfile:ro", "proxy:/data"]
+    healthcheck:
+      test: ["CMD-SHELL", "nc -w 1 127.0.0.1 80 </dev/null"]
+      interval: 10s
+      timeout: 5s
 
   prometheus:
     <<: *container
@@ -273,8 +313,15 @@ services:
       - ./deploy/monitoring/grafana:/etc/grafana/provisioning:ro
       - ./deploy/grafana:/etc/grafana/dashboards:ro
 
+networks:
+  edge: { internal: true }
+  edge-https:
+    ipam:
+      config: [{ subnet: "${PROXY_NETWORK:-10.213.87}.0/24" }]
+
 volumes:
   command:
+  proxy:
   postgres:
   redis:
   rabbitmq:

@@ -1,29 +1,58 @@
-# One image for each service, and one for the command. docker-compose.yml builds them all.
+# One image for each service, one for the command, and two for Compose's servers. docker-compose.yml builds them all.
 #   docker build -f deploy/Dockerfile --build-arg SERVICE=fraud -t ecom-fraud .
-#   docker build -f deploy/Dockerfile --target cli --build-arg POSTGRES_VERSION=17 -t ecom-cli .
+#   docker build -f deploy/Dockerfile --target cli --build-arg POSTGRES_VERSION=16 -t ecom-cli .
 
-# The major version of the server that the command backs up and restores.
-ARG POSTGRES_VERSION=15
+# The versions with which an empty volume starts. The command backs up and restores this version of PostgreSQL.
+ARG POSTGRES_VERSION=17
+ARG RABBITMQ_VERSION=4.3
+
+# Each server's image also has the version that earlier releases ran, and its start script chooses by the data.
+# Debian's release is named, because both versions share its libraries, which also define the order of indexed text.
+FROM postgres:$POSTGRES_VERSION-trixie AS postgres
+COPY --from=postgres:15-trixie /usr/lib/postgresql/15* /usr/lib/postgresql/15/
+COPY --from=postgres:15-trixie /usr/share/postgresql/15* /usr/share/postgresql/15/
+
+FROM rabbitmq:$RABBITMQ_VERSION-management AS rabbitmq
+COPY --from=rabbitmq:4.2-management /opt /opt/4.2
 
 # The output runs on any processor, so the compiler never needs emulation.
-FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS sdk
 # The code checks are off, so that a new rule or advisory cannot stop the installation of a released version.
-ENV DOTNET_TieredPGO=0 PUBLISH_OPTIONS="-c Release -v q --nologo -p:RunAnalyzers=false -p:NuGetAudit=false"
+# With one heap and two projects at a time, the build's memory does not grow with the number of cores.
+ENV PUBLISH_OPTIONS="-c Release -v q --nologo -m:2 -p:RunAnalyzers=false -p:NuGetAudit=false" \
+    DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
+    DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=2000 DOTNET_EnableWriteXorExecute=0
 WORKDIR /src
 COPY Directory.* BannedSymbols.txt .editorconfig global.json Ecom.sln ./
+
+FROM sdk AS deep
+COPY deploy/deep deploy/deep
+ARG DEEP_MODELS=false
+ARG TARGETARCH
+RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
+    set -e; \
+    mkdir /out; \
+    case "$DEEP_MODELS $TARGETARCH" in \
+        "true amd64") dotnet build deploy/deep -t:LayOutTorch $PUBLISH_OPTIONS; mv artifacts/torch /out ;; \
+        "false "*) ;; \
+        *) echo "DEEP_MODELS must be true or false, and true needs an x64 processor." >&2; exit 1 ;; \
+    esac; \
+    chmod -R a+rX /out
+
+FROM sdk AS build
 COPY shared shared
 COPY services services
 COPY deploy/cli deploy/cli
 COPY deploy/compose/redis.sh deploy/compose/bi-role.sql deploy/compose/
 COPY deploy/settings deploy/settings
 COPY deploy/helm/settings deploy/helm/settings
-COPY deploy/deep deploy/deep
-COPY deploy/product.slnf deploy/
-# The start script gives every image the same entry point. Only training needs the native library for deep models.
+COPY deploy/licences deploy/licences
+COPY deploy/product.slnf deploy/sbom-additions.json deploy/
+# The start script gives every image the same entry point.
 RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked \
     set -e; \
     dotnet publish deploy/product.slnf $PUBLISH_OPTIONS; \
-    dotnet build deploy/deep -t:LayOutTorch $PUBLISH_OPTIONS; \
+    dotnet artifacts/publish/Ecom.Cli/release/ecom-cli.dll pack artifacts/publish --notices; \
     mkdir /out /data; \
     for file in services/*/*.csproj; do \
         project=$(basename "$file" .csproj); \
@@ -32,7 +61,7 @@ RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked
         printf '#!/bin/sh\nexec dotnet "/app/%s.dll" "$@"\n' "$project" > "$out/start"; \
         chmod 755 "$out/start"; \
     done; \
-    mv artifacts/torch /out/training/torch; \
+    mv artifacts/publish/THIRD-PARTY-NOTICES.txt /out; \
     mv artifacts/publish/Ecom.Cli/release /out/cli; \
     printf '#!/bin/sh\nexec dotnet /app/ecom-cli.dll "$@"\n' > /out/cli/ecom; \
     chmod 755 /out/cli/ecom; \
@@ -42,11 +71,11 @@ RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked
 FROM mcr.microsoft.com/dotnet/aspnet:10.0 AS runtime
 
 # An older pg_dump refuses a server, and a newer pg_restore can fail on it, so they come from the server's own image.
-FROM postgres:$POSTGRES_VERSION AS cli
+FROM postgres AS cli
 COPY --from=runtime /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --from=runtime /usr/share/zoneinfo /usr/share/dotnet-zoneinfo
 COPY --from=runtime /usr/share/dotnet /usr/share/dotnet
-COPY --from=build /out/cli /app
+COPY --from=build /out/cli /out/THIRD-PARTY-NOTICES.txt /app/
 ENV PATH=/app:/usr/share/dotnet:$PATH HOME=/tmp SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt \
     TZDIR=/usr/share/dotnet-zoneinfo DOTNET_RUNNING_IN_CONTAINER=true
 WORKDIR /tmp
@@ -61,8 +90,9 @@ RUN apt-get update -qq \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /app
 COPY --from=build --chown=1654:1654 /data /data
+COPY --from=deep /out .
 ARG SERVICE
-COPY --from=build /out/$SERVICE .
+COPY --from=build /out/$SERVICE /out/THIRD-PARTY-NOTICES.txt ./
 # The image has no Kerberos library, which Npgsql would otherwise try to load.
 ENV ASPNETCORE_HTTP_PORTS=8080 Storage__Path=/data PGGSSENCMODE=disable
 EXPOSE 8080

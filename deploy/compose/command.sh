@@ -2,6 +2,13 @@
 # Runs the command in its container as the host's user, so that this user owns the secrets and backups that it writes.
 set -eu
 
+case ${PUBLIC_DOMAIN-} in
+    *[!A-Za-z0-9.-]* | *[!A-Za-z] | [.-]*)
+        echo "PUBLIC_DOMAIN must be a host name such as ecom.shop.example, without https://, a port or a path." >&2
+        exit 1
+        ;;
+esac
+
 keys=$ECOM_SECRETS/clear-keys.json
 if [ -e "$keys" ]; then owner=$(stat -c %u:%g "$keys"); else owner=$(stat -c %u:%g .); fi
 

@@ -42,14 +42,11 @@ services:
     resources:
       requests: { cpu: 500m, memory: 2Gi }
       limits: { memory: 3Gi }
-    # LightGBM and libtorch are available only for amd64.
-    nodeSelector: { kubernetes.io/arch: amd64 }
   recommendation: {}
   forecasting:
     resources:
       requests: { memory: 512Mi }
       limits: { memory: 2Gi }
-    nodeSelector: { kubernetes.io/arch: amd64 }
   profiling: {}
   fraud: {}
   analytics: {}

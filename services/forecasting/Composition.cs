@@ -88,11 +88,7 @@ internal static class Composition
         builder.Services.AddHostedService<ForecastJob>();
         builder.Services.AddReplenishment();
         builder.Services.AddHealthChecks().AddCheck(
-            "lightgbm",
-            () => LightGbmRuntime.IsAvailable
-                ? HealthCheckResult.Healthy()
-                : HealthCheckResult.Degraded($"{LightGbmRuntime.UnavailableMessage} Forecasts use the other methods."),
-            tags: ["ready"]);
+            "lightgbm", () => HealthCheckResult.Healthy(LightGbmRuntime.Notice), tags: ["ready"]);
     }
 
     public static void MapForecasting(this WebApplication app)

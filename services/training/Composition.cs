@@ -59,11 +59,7 @@ internal static class Composition
         builder.Services.AddHostedService<RetrainJob>().AddHostedService<FirstModelJob>();
         builder.Services.AddSingleton<DriftStore>().AddSingleton<ModelMonitor>().AddHostedService<MonitorJob>();
         builder.Services.AddHealthChecks().AddCheck(
-            "lightgbm",
-            () => LightGbmRuntime.IsAvailable
-                ? HealthCheckResult.Healthy()
-                : HealthCheckResult.Degraded($"{LightGbmRuntime.UnavailableMessage} Tree models cannot be trained."),
-            tags: ["ready"]);
+            "lightgbm", () => HealthCheckResult.Healthy(LightGbmRuntime.Notice), tags: ["ready"]);
         builder.Services.AddSingleton<TorchCheck>().AddHealthChecks().AddCheck<TorchCheck>("libtorch", tags: ["watch"]);
         return builder;
     }

@@ -76,7 +76,8 @@ public static class TorchRuntime
             + "with glibc 2.29 or newer. In a checkout, delete artifacts/torch to download it again. Without one, run "
             + "\"dotnet package download Ecom.Deep --source FOLDER --output .local/packages\" in the shop's folder, "
             + "with the FOLDER that \"pack --deep\" filled, then \"ecom up\". Or set Training:TorchPath to the folder "
-            + "of its files. All other trainers work without it.");
+            + "of its files. With Compose, add DEEP_MODELS=true to .env and build again. "
+            + "All other trainers work without it.");
     }
 }
 

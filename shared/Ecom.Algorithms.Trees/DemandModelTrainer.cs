@@ -99,8 +99,7 @@ public sealed class DemandModelTrainer
 
         // Tastes change within weeks in one shop, and hardly in a year in another.
         var memory = _memories.MinBy(one => _sample.Sum(product => ComputeError(product, sizes, one)))!;
-        var trees = new Lazy<(DemandTrees All, DemandTrees Before)?>(
-            () => LightGbmRuntime.IsAvailable ? FitTrees(sizes, backtestDays) : null);
+        var trees = new Lazy<(DemandTrees All, DemandTrees Before)?>(() => FitTrees(sizes, backtestDays));
         return new DemandModel(_newProducts, GetMethod, _sample, policy);
 
         IForecaster GetMethod(DemandHistory product, string? method) =>

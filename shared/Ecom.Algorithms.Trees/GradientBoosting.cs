@@ -12,6 +12,7 @@ namespace Ecom.Algorithms.Trees;
 /// G. Ke et al., "LightGBM: a highly efficient gradient boosting decision tree", 2017, through Microsoft.ML. The result
 /// is plain arrays, so serving needs no library and gives bit-identical scores. The same rows, options and seed give
 /// the same trees for any number of threads. Cost per tree: about rows × features × log₂ leaves / 2.
+/// Where LightGBM does not load, <see cref="FastTreeBoosting"/> takes its place.
 /// </remarks>
 public static class GradientBoosting
 {
@@ -39,6 +40,11 @@ public static class GradientBoosting
         return FitAveraged(options, one =>
         {
             var table = all.WithFewerNegatives(one.MaxNegatives, one.Seed);
+            if (!LightGbmRuntime.IsAvailable)
+            {
+                return FastTreeBoosting.FitClassifier(table, one, cancellation);
+            }
+
             var chosen =
                 CreateOptions<LightGbmBinaryTrainer.Options, BinaryPredictionTransformer<BinaryModel>, BinaryModel>(
                     one, table, TrainingTable.IsPositive);
@@ -47,6 +53,7 @@ public static class GradientBoosting
             return table.Fit(
                 context => context.BinaryClassification.Trainers.LightGbm(chosen),
                 fitted => fitted.Model.SubModel.TrainedTreeEnsemble,
+                scale: 1,
                 one.Seed,
                 cancellation);
         });
@@ -77,6 +84,11 @@ public static class GradientBoosting
         var table = new TrainingTable(rows, features, row => amounts[row], amounts.Length, weights);
         return FitAveraged(options, one =>
         {
+            if (!LightGbmRuntime.IsAvailable)
+            {
+                return FastTreeBoosting.FitRegression(table, one, cancellation);
+            }
+
             var chosen = CreateOptions<
                 LightGbmRegressionTrainer.Options,
                 RegressionPredictionTransformer<LightGbmRegressionModelParameters>,
@@ -86,6 +98,7 @@ public static class GradientBoosting
             return table.Fit(
                 context => context.Regression.Trainers.LightGbm(chosen),
                 fitted => fitted.Model.TrainedTreeEnsemble,
+                scale: 1,
                 one.Seed,
                 cancellation);
         });
@@ -96,11 +109,6 @@ public static class GradientBoosting
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.Models);
-        if (!LightGbmRuntime.IsAvailable)
-        {
-            throw new LightGbmUnavailableException();
-        }
-
         var seeds = Enumerable.Range(options.Seed, options.Models);
         return options.Models == 1
             ? fit(options)

@@ -96,9 +96,21 @@ internal sealed class TrainingTable
         };
     }
 
+    /// <summary>Subtracts the weighted mean from the amounts. The margins add it again.</summary>
+    public TrainingTable Centre()
+    {
+        float[] weights = [.. Enumerable.Range(0, _count).Select(_weightOf)];
+        var mean = weights.Select((weight, row) => (double)weight * _amountOf(row)).Sum() / weights.Sum();
+        return new TrainingTable(_rows, _features, row => (float)(_amountOf(row) - mean), _count, weights)
+        {
+            Correction = mean,
+        };
+    }
+
     /// <summary>Trains the trees.</summary>
     /// <param name="trainer">Creates the trainer.</param>
     /// <param name="treesOf">Extracts the trees from the fitted model.</param>
+    /// <param name="scale">The factor that turns the trainer's scores into margins.</param>
     /// <param name="seed">The sampling seed.</param>
     /// <param name="cancellation">
     /// Cancels while rows are being read. The library cannot be cancelled after that.
@@ -106,6 +118,7 @@ internal sealed class TrainingTable
     public TreeEnsemble Fit<TFitted>(
         Func<MLContext, IEstimator<TFitted>> trainer,
         Func<TFitted, RegressionTreeEnsemble> treesOf,
+        double scale,
         int seed,
         CancellationToken cancellation)
         where TFitted : class, ITransformer
@@ -116,9 +129,9 @@ internal sealed class TrainingTable
             NumberDataViewType.Single, _features + _repeated.Length);
         var lines = context.Data.LoadFromEnumerable(Lines(cancellation), schema);
         var grown = treesOf(FitExclusively(trainer(context), lines));
-        var trees = grown.Trees.Zip(grown.TreeWeights, ConvertTree).ToList();
+        var trees = grown.Trees.Zip(grown.TreeWeights, (tree, weight) => ConvertTree(tree, scale * weight)).ToList();
         SetExpectedValues(trees);
-        return new TreeEnsemble(_features, grown.Bias + Correction, trees);
+        return new TreeEnsemble(_features, (scale * grown.Bias) + Correction, trees);
     }
 
     private static TFitted FitExclusively<TFitted>(IEstimator<TFitted> trainer, IDataView lines)

@@ -22,22 +22,64 @@ internal static class PackCommand
         {
             Description = "Also packs the library of the deep models (Linux x64, 450 MB unpacked).",
         };
+        var images = new Option<string>("--images")
+        {
+            Description = "Builds the container images instead, for a registry such as registry.example/shop.",
+        };
+        var platform = new Option<string>("--platform")
+        {
+            Description = "The platform of the images, such as linux/arm64; default this machine's.",
+        };
+        var notices = new Option<bool>("--notices")
+        {
+            Description = "Only adds the bundled packages' licence texts to a folder of published programs.",
+        };
         var command = new Command(
             "pack", "Packs this command with all services, and the clients, to be installed without the sources.")
         {
-            folder, deep,
+            folder, deep, images, platform, notices,
         };
-        command.SetAction((parsed, cancellation) => RunAsync(
-            parsed.GetValue(folder), parsed.GetValue(deep), cancellation));
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            InstalledPackage.RequireSources("pack");
+            var (registry, given) = (parsed.GetValue(images), parsed.GetValue(folder));
+            if (registry is null ? parsed.GetValue(platform) is not null : given is not null)
+            {
+                throw new SetupException("--platform needs --images, and --images takes no folder.");
+            }
+
+            var target = Path.GetFullPath(given ?? Path.Combine(Repository.MainInstance, "packages"));
+            if (parsed.GetValue(notices))
+            {
+                Notices.Write(Repository.Root, target, target);
+                return;
+            }
+
+            var release = await Release.ReadAsync(Repository.Root, TimeProvider.System, cancellation);
+            await (registry is null
+                ? PackAsync(target, release, parsed.GetValue(deep), cancellation)
+                : BuildImagesAsync(
+                    new(registry, release) { Deep = parsed.GetValue(deep), Platform = parsed.GetValue(platform) },
+                    cancellation));
+        });
         return command;
     }
 
-    private static async Task<int> RunAsync(string? folder, bool deep, CancellationToken cancellation)
+    private static async Task BuildImagesAsync(ImageBuild build, CancellationToken cancellation)
     {
-        InstalledPackage.RequireSources("pack");
+        IReadOnlyList<string> images = [];
+        await Terminal.RunAsync(
+            "building", async report => images = await build.RunAsync(Repository.Root, report, cancellation));
+        Terminal.Write("The images are built. To publish them:");
+        foreach (var image in images)
+        {
+            Terminal.Write($"  docker push {image}");
+        }
+    }
+
+    private static async Task PackAsync(string target, Release release, bool deep, CancellationToken cancellation)
+    {
         var started = Stopwatch.GetTimestamp();
-        var target = Path.GetFullPath(folder ?? Path.Combine(Repository.MainInstance, "packages"));
-        var release = await Release.ReadAsync(Repository.Root, TimeProvider.System, cancellation);
         IReadOnlyList<string> packages = [];
         await Terminal.RunAsync("packing", async report => packages = await new Packager(
             new PackOptions { Folder = target, Deep = deep }, release, report).RunAsync(cancellation));
@@ -64,6 +106,5 @@ internal static class PackCommand
         AnsiConsole.MarkupLineInterpolated($"Packed in {seconds:0} s. To use it:");
         Terminal.Write($"  dotnet tool install --global ecom --source {target}{option}");
         Terminal.Write("  mkdir shop && cd shop && ecom demo");
-        return 0;
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json.Nodes;
 
 namespace Ecom.Cli.Infrastructure;
 
@@ -96,7 +97,7 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
             "--restart", "unless-stopped",
             "--volume", $"{name}:{container.DataPath}", "--publish", $"127.0.0.1:{port}:{container.Port}",
             .. container.Environment.Keys.SelectMany(key => new[] { "--env", key }),
-            container.Image, .. container.Arguments,
+            await ChooseImageAsync(container, name, cancellation), .. container.Arguments,
         ]);
         foreach (var (key, value) in container.Environment)
         {
@@ -109,6 +110,22 @@ internal sealed class DockerInfrastructure(InstanceDirectory instance)
             throw new SetupException(
                 $"The container {name} does not start:\n{ExternalCommand.Tail(result.Output)}");
         }
+    }
+
+    // Creating a volume that exists leaves its labels as they are.
+    private static async Task<string> ChooseImageAsync(
+        ServerContainer container, string volume, CancellationToken cancellation)
+    {
+        if (container.EarlierImage is null)
+        {
+            return container.Image;
+        }
+
+        await ExternalCommand.RunAsync(
+            "docker", ["volume", "create", "--label", $"ecom.image={container.Image}", volume], cancellation);
+        var labels = await ExternalCommand.RunAsync(
+            "docker", ["volume", "inspect", "--format", "{{json .Labels}}", volume], cancellation);
+        return (string?)JsonNode.Parse(labels)?["ecom.image"] ?? container.EarlierImage;
     }
 
     private async Task WaitAsync(ServerContainer container, Action<string> report, CancellationToken cancellation)

@@ -7,6 +7,9 @@ internal sealed record ServerContainer
 
     public required string Image { get; init; }
 
+    /// <summary>The image for a volume that does not name its own; null if the current one opens any.</summary>
+    public string? EarlierImage { get; init; }
+
     public required int Port { get; init; }
 
     public required string DataPath { get; init; }
@@ -20,6 +23,8 @@ internal sealed record ServerContainer
     public static ServerContainer Create(InstanceDirectory instance, PostgresServer server) => new()
     {
         Server = PostgresServer.Name,
+
+        // Backups use the host's pg_dump, which is version 15 on Debian 12.
         Image = "postgres:15",
         Port = 5432,
         DataPath = "/var/lib/postgresql/data",
@@ -35,7 +40,7 @@ internal sealed record ServerContainer
     public static ServerContainer Create(InstanceDirectory instance, RedisServer server) => new()
     {
         Server = RedisServer.Name,
-        Image = "redis:7",
+        Image = "redis:8.2",
         Port = 6379,
         DataPath = "/data",
         Environment = new() { ["REDISCLI_AUTH"] = instance.Secret(RedisServer.Name) },
@@ -51,9 +56,10 @@ internal sealed record ServerContainer
     public static ServerContainer Create(InstanceDirectory instance, RabbitMqServer server) => new()
     {
         Server = RabbitMqServer.Name,
+        Image = "rabbitmq:4.3-management",
 
         // 4.2 is the last series that opens the data of 3.13, which earlier versions ran.
-        Image = "rabbitmq:4.2-management",
+        EarlierImage = "rabbitmq:4.2-management",
         Port = 5672,
         DataPath = "/var/lib/rabbitmq",
         Environment = new()

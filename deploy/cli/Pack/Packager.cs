@@ -95,6 +95,7 @@ internal sealed class Packager(PackOptions options, Release release, Action<stri
         var command = Path.Combine(_stage, "command");
         var programs = Path.Combine(command, InstalledPackage.ProgramFolder);
         ProgramLayout.Merge(published, programs);
+        Notices.Write(Repository.Root, FullPath("artifacts/publish"), command);
         await File.WriteAllTextAsync(
             Path.Combine(programs, InstalledPackage.VersionFile), release.Version, cancellation);
         return await PackAsync("deploy/cli", "Ecom", ["--no-build", $"-p:PublishDir={command}/"], cancellation);

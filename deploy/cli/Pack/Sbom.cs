@@ -19,9 +19,10 @@ internal static class Sbom
     public static string[] ListCode(string package)
     {
         using var archive = ZipFile.OpenRead(package);
-        return [.. archive.Entries.Select(entry => entry.FullName)
-            .Where(path => Path.GetExtension(path) is ".dll" or ".so" or ".js")];
+        return [.. archive.Entries.Select(entry => entry.FullName).Where(IsCode)];
     }
+
+    public static bool IsCode(string path) => Path.GetExtension(path) is ".dll" or ".so" or ".js";
 
     /// <param name="root">The checkout, which has been built.</param>
     /// <param name="version">The version of the release.</param>
@@ -62,6 +63,8 @@ internal static class Sbom
             version = package.Version,
             purl = $"pkg:nuget/{package.Name}@{package.Version}",
             authors = manifest["authors"].Select(authors => new { name = authors.Value }),
+            copyright = manifest["copyright"].FirstOrDefault()?.Value
+                ?? $"Copyright {manifest["authors"].First().Value}",
             licenses = manifest["license"].Where(licence => (string?)licence.Attribute("type") == "expression")
                 .Select(licence => new { expression = licence.Value }),
             evidence = new { occurrences = paths.Select(location => new { location }) },

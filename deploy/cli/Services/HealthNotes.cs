@@ -12,8 +12,8 @@ internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, strin
 {
     public static HealthNotes From(JsonNode? health)
     {
-        var warning = Describe("currency") ?? Describe("lightgbm")
-            ?? Describe("postgres") ?? Describe("redis") ?? Describe("eviction");
+        var warning = Describe("currency") ?? Describe("proxy")
+            ?? Describe("postgres") ?? Describe("redis") ?? Describe("eviction") ?? Describe("lightgbm");
         return new HealthNotes(Describe("rebuild"), Describe("jobs"), warning);
 
         string? Describe(string name) =>

@@ -19,7 +19,7 @@ public sealed record Trouble(Tone Tone, string Title, string Advice, (string Tex
         ["jobs"] = ("Background work is failing", "It is retried within two minutes."),
         ["notifications"] = ("Notifications are not being delivered", "See Settings > Notifications."),
         ["currency"] = ("The currency differs from the stored amounts", "Restore the shop's currency setting."),
-        ["lightgbm"] = ("LightGBM cannot be loaded", "Install libgomp1, and restart the service."),
+        ["proxy"] = ("A proxy is not trusted", "Restart the service after you change the setting."),
         ["libtorch"] = ("LibTorch cannot be loaded", "Read the cause in the error of a training run of vae."),
     };
 

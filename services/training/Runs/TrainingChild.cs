@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Ecom.Algorithms.Trees;
 using Ecom.Training.Data;
 using Ecom.Training.DataChecks;
 using Ecom.Training.Tasks;
@@ -41,8 +40,7 @@ internal static class TrainingChild
             progress.Finish(await TrainAsync(task, progress));
             return 0;
         }
-        catch (Exception error) when (error
-            is TrainingException or TrainerOptionsException or LightGbmUnavailableException)
+        catch (Exception error) when (error is TrainingException or TrainerOptionsException)
         {
             progress.Fail(error.Message);
         }

@@ -15,6 +15,8 @@ internal static class Proxies
 {
     public static void AddProxies(this IServiceCollection services, string service)
     {
+        services.AddSingleton<UntrustedProxyCheck>()
+            .AddHealthChecks().AddCheck<UntrustedProxyCheck>("proxy", tags: ["ready"]);
         services.AddSingleton<IValidateOptions<ProxyOptions>, ProxyOptions.Validator>();
         services.AddOptions<ProxyOptions>().BindConfiguration(ProxyOptions.Section).ValidateOnStart()
             .PostConfigure<IConfiguration>((proxy, configuration) => proxy.PublicUrl =
@@ -49,8 +51,16 @@ internal static class Proxies
             app.UsePublicUrl(new Uri(url));
         }
 
+        var untrusted = app.ApplicationServices.GetRequiredService<UntrustedProxyCheck>();
         return app.Use(next => context =>
         {
+            // The entries that trusted proxies added have been removed by now.
+            if (context.Request.Headers.ContainsKey(ForwardedHeadersDefaults.XForwardedForHeaderName)
+                && context.Connection.RemoteIpAddress is { } sender)
+            {
+                untrusted.Count(sender);
+            }
+
             if (context.Request.PathBase.HasValue)
             {
                 context.Response.OnStarting(static state => PrefixLocation((HttpContext)state), context);

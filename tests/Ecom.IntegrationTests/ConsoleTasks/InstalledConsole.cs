@@ -8,9 +8,9 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 internal static class InstalledConsole
 {
     /// <summary>Signs in with a link, then opens a page with a chart and one that calls every service.</summary>
-    public static async Task AssertWorksAsync(SystemClient client)
+    public static async Task AssertWorksAsync(SystemClient client, int? proxyPort = null)
     {
-        await using var browser = await ConsoleBrowser.StartAsync(client, _ => { }, default);
+        await using var browser = await ConsoleBrowser.StartAsync(client, proxyPort, _ => { }, default);
         var tab = await browser.OpenTabAsync();
 
         await ConsoleBrowser.LoadAsync(tab, "/customer-reports");

@@ -59,6 +59,7 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
             ["tool", "install", "ecom", "--tool-path", _tool, "--source", _packages, "--version", release.Version],
             CancellationToken.None);
         Say("installed");
+        Assert.Single(Directory.GetFiles(_tool, Notices.FileName, SearchOption.AllDirectories));
 
         Assert.Equal(release.Version, (await EcomAsync("--version")).Trim());
         Assert.Contains("no shop in this folder", (await RunAsync("down")).Output, StringComparison.Ordinal);

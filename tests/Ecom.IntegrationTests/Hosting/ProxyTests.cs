@@ -38,6 +38,30 @@ public sealed class ProxyTests
         Assert.Equal(expected, await http.GetStringAsync("/v1/caller"));
     }
 
+    [Theory]
+    [InlineData("", "203.0.113.5", 10, "127.0.0.1")]
+    [InlineData("127.0.0.1", "203.0.113.5, 172.18.0.1", 10, "172.18.0.1")]
+    [InlineData("", "203.0.113.5", 9, null)]
+    [InlineData("127.0.0.1", "192.168.0.7", 10, null)]
+    [InlineData("127.0.0.1", "unknown", 10, null)]
+    [InlineData("127.0.0.1", "10.0.0.1, 203.0.113.5", 10, null)]
+    public async Task Health_names_an_untrusted_proxy_and_stays_ready(
+        string trusted, string forwarded, int requests, string? named)
+    {
+        await using var service = await StartAsync(("Proxy:Trusted", trusted));
+        using var proxy = service.CreateClient(Scopes.View);
+        proxy.DefaultRequestHeaders.Add("X-Forwarded-For", forwarded);
+        await Task.WhenAll(Enumerable.Range(0, requests).Select(_ => proxy.GetStringAsync("/v1/caller")));
+
+        using var http = service.CreateClient(Scopes.View);
+        var health = await http.GetFromJsonAsync<JsonNode>("/health/ready");
+
+        var check = health!["checks"]!.AsArray().Single(one => (string?)one!["name"] == "proxy")!;
+        Assert.Equal("ready", (string?)health["status"]);
+        Assert.Equal(named is null ? "Healthy" : "Degraded", (string?)check["status"]);
+        Assert.Equal(named, ((string?)check["description"])?.Split()[2]);
+    }
+
     [Fact]
     public async Task Behind_two_proxies_each_visitor_has_their_own_limit()
     {

@@ -27,7 +27,7 @@ public sealed class NoBrokerTests(Backends backends) : IClassFixture<Backends>
             Assert.Contains("RabbitMQ cannot be reached", await ready.Content.ReadAsStringAsync());
             var probe = await service.GetAsync("/health/ready?brief=true");
             var checkNames = probe.GetProperty("checks").EnumerateArray().Select(check => check.GetProperty("name"));
-            Assert.Equal(["jobs", "postgres"], checkNames.Select(name => name.GetString()).Order());
+            Assert.Equal(["jobs", "postgres", "proxy"], checkNames.Select(name => name.GetString()).Order());
         }
 
         await broker.StartAsync();

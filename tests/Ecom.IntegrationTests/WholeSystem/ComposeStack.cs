@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
@@ -10,12 +11,27 @@ namespace Ecom.IntegrationTests.WholeSystem;
 /// <summary>Runs the demo with Compose from a copy of the checkout, with its own secrets, ports and images.</summary>
 public sealed class ComposeStack : IAsyncLifetime
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("ecom-compose-").FullName;
+    /// <summary>The console's host name. No public authority issues certificates below localhost.</summary>
+    public const string Domain = "ecom.localhost";
+
+    public const string ProxyNetwork = "10.213.88";
+
+    // With this folder, the stack keeps running after the tests, and the next run uses it again.
+    private static readonly string? _kept = Environment.GetEnvironmentVariable("ECOM_TEST_COMPOSE_FOLDER");
+
+    private readonly string _folder = _kept ?? Directory.CreateTempSubdirectory("ecom-compose-").FullName;
     private readonly InstanceDirectory _instance;
 
     public ComposeStack() => _instance = new InstanceDirectory(GetPath(".local"));
 
-    public string DemoOutput { get; private set; } = "";
+    public string DemoOutput => File.ReadAllText(GetPath("demo.txt"));
+
+    /// <summary>The most memory that all containers held together during the demo.</summary>
+    public long DemoMebibytes => long.Parse(File.ReadAllText(GetPath("memory.txt")), CultureInfo.InvariantCulture);
+
+    public int HttpsPort => _instance.Ports.Get("https");
+
+    public string Project => $"ecom-test-{_instance.Hash}";
 
     internal SecretsFolder Secrets => new(GetPath(".local/compose"));
 
@@ -23,22 +39,29 @@ public sealed class ComposeStack : IAsyncLifetime
     {
         Assert.True(await DockerInfrastructure.IsAvailableAsync(default), "This test needs a running Docker engine.");
         await CopyCheckoutAsync();
-        string[] commands = ["secrets", "setup", "ecom", "demo"];
-        List<string> images = ["services:", .. commands.Select(name => $"  {name}: {{ image: ecom-test-cli }}")];
-        foreach (var service in ServiceDefinition.All)
+        var group = new ControlGroup($"ecomtest{_instance.Hash}.slice");
+        if (!File.Exists(GetPath(".env")))
         {
-            var port = await _instance.Ports.AssignAsync(service.Name, default);
-            await File.AppendAllLinesAsync(
-                Path.Combine(_folder, ".env"), [$"{service.Schema.ToUpperInvariant()}_PORT={port}"]);
-            images.Add($"  {service.Name}: {{ image: ecom-test-{service.Name} }}");
+            await ConfigureAsync(group);
         }
 
-        await File.WriteAllLinesAsync(Path.Combine(_folder, "docker-compose.override.yml"), images);
-        DemoOutput = await ComposeAsync("run", "--rm", "--build", "demo", "--json", "demo.json");
+        if (!File.Exists(GetPath("demo.txt")))
+        {
+            var demo = ComposeAsync("run", "--rm", "--build", "demo", "--json", "demo.json");
+            await File.WriteAllTextAsync(GetPath("memory.txt"), $"{await group.MeasurePeakAsync(demo) >> 20}");
+            await File.WriteAllTextAsync(GetPath("demo.txt"), await demo);
+        }
+
+        await ComposeAsync("up", "--wait", "--no-deps", "proxy");
     }
 
     public async Task DisposeAsync()
     {
+        if (_kept is not null)
+        {
+            return;
+        }
+
         if (File.Exists(Path.Combine(_folder, ".env")))
         {
             var results = Directory.CreateDirectory(Path.Combine(Repository.MainInstance, "test-results"));
@@ -51,8 +74,16 @@ public sealed class ComposeStack : IAsyncLifetime
 
     public Task<string> ComposeAsync(params string[] arguments) => ExternalCommand.RunAsync(
         "docker",
-        ["compose", "--project-directory", _folder, "--project-name", $"ecom-test-{_instance.Hash}", .. arguments],
+        ["compose", "--project-directory", _folder, "--project-name", Project, .. arguments],
         default);
+
+    /// <summary>Runs Compose with a further override file, whose services are given as YAML.</summary>
+    public async Task<string> ComposeWithAsync(string services, params string[] arguments)
+    {
+        await File.WriteAllTextAsync(GetPath("changes.yml"), $"services: {{ {services} }}");
+        string[] files = ["docker-compose.yml", "docker-compose.override.yml", "changes.yml"];
+        return await ComposeAsync([.. files.Select(file => $"--file={GetPath(file)}"), .. arguments]);
+    }
 
     /// <summary>Runs the command in its container, and throws if it fails.</summary>
     public Task<string> RunAsync(params string[] arguments) => ComposeAsync(["run", "--rm", "ecom", .. arguments]);
@@ -75,6 +106,34 @@ public sealed class ComposeStack : IAsyncLifetime
         return new SystemClient(Installation.FindRemote(variables.GetValueOrDefault)!);
     }
 
+    private async Task ConfigureAsync(ControlGroup group)
+    {
+        List<string> variables =
+        [
+            "COMPOSE_PROFILES=https", $"PUBLIC_DOMAIN={Domain}", "CADDY_OPTION=local_certs",
+            $"PROXY_NETWORK={ProxyNetwork}",
+            $"HTTP_LISTEN=127.0.0.1:{await _instance.Ports.AssignAsync("http", default)}",
+            $"HTTPS_LISTEN=127.0.0.1:{await _instance.Ports.AssignAsync("https", default)}",
+        ];
+        foreach (var service in ServiceDefinition.All)
+        {
+            var port = await _instance.Ports.AssignAsync(service.Name, default);
+            variables.Add($"{service.Schema.ToUpperInvariant()}_PORT={port}");
+        }
+
+        _instance.SaveState();
+        string[] commands = ["secrets", "setup", "ecom", "demo"];
+        string[] built = ["postgres", "rabbitmq", .. ServiceDefinition.All.Select(service => service.Name)];
+        await File.WriteAllLinesAsync(GetPath("docker-compose.override.yml"),
+        [
+            "services:",
+            .. commands.Select(name => $"  {name}: {{ cgroup_parent: {group.Name}, image: ecom-test-cli }}"),
+            .. built.Select(name => $"  {name}: {{ cgroup_parent: {group.Name}, image: ecom-test-{name} }}"),
+            $"  redis: {{ cgroup_parent: {group.Name} }}",
+        ]);
+        await File.WriteAllLinesAsync(GetPath(".env"), variables);
+    }
+
     private async Task CopyCheckoutAsync()
     {
         var files = await ExternalCommand.RunAsync(
@@ -83,7 +142,7 @@ public sealed class ComposeStack : IAsyncLifetime
         {
             var copy = Path.Combine(_folder, file);
             Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-            File.Copy(Path.Combine(Repository.Root, file), copy);
+            File.Copy(Path.Combine(Repository.Root, file), copy, overwrite: true);
         }
     }
 }

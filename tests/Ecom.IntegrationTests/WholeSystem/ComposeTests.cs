@@ -1,7 +1,10 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
+using Ecom.Cli.Pack;
 using Ecom.Cli.Services;
+using Ecom.Cli.Training;
 using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Testing;
 using Xunit;
@@ -10,7 +13,7 @@ namespace Ecom.IntegrationTests.WholeSystem;
 
 [Collection("System")]
 [Trait("Category", "System")]
-public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStack>
+public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStack>
 {
     [Fact]
     public async Task The_demo_and_an_import_survive_a_Redis_crash_and_a_restore_into_empty_volumes()
@@ -30,6 +33,9 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         await stack.ComposeAsync("up", "--wait", "redis");
         await stack.RunAsync("verify");
 
+        // These are also the steps of a major upgrade of the servers.
+        await stack.ComposeAsync("down");
+        await stack.ComposeAsync("run", "--rm", "setup");
         await stack.RunAsync("backup", "backups/first");
         var hashKey = stack.Secrets.HashKey;
         await stack.ComposeAsync("down", "--volumes");
@@ -63,18 +69,90 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         Assert.DoesNotContain(secrets, secret => secret.Length > 0 && text.Contains(secret, StringComparison.Ordinal));
     }
 
-    [Theory]
-    [InlineData("forecasting", "lightgbm")]
-    [InlineData("training", "lightgbm")]
-    [InlineData("training", "libtorch")]
-    public async Task The_image_loads_its_native_libraries(string service, string library)
-    {
-        using var client = stack.Connect();
+    // The rest is for the kernel, Docker and the proxy.
+    [Fact]
+    public void The_demo_fits_into_4_GiB() => Assert.InRange(stack.DemoMebibytes, 1_024, 4_096 - 400);
 
-        await Eventually.ReadAsync(
-            async () => (await client.TryReadHealthAsync(service, default)).Rows()
-                .Single(check => (string?)check["name"] == library),
-            check => (string?)check["status"] == "Healthy" && check["description"] is null);
+    [Theory]
+    [InlineData("forecasting", "lightgbm", null)]
+    [InlineData("training", "lightgbm", null)]
+    [InlineData("training", "libtorch", "libtorch is not installed. Only the trainers vae and ncf need it.")]
+    public async Task The_images_have_LightGBM_but_not_libtorch(string service, string library, string? notice) =>
+        Assert.Equal(("Healthy", notice), await ReadCheckAsync(service, library));
+
+    [Fact]
+    public async Task Without_LightGBM_training_is_healthy_and_trains_the_tree_models_of_the_demo()
+    {
+        const string Library = "/app/runtimes/linux-x64/native/lib_lightgbm.so";
+        using var client = stack.Connect();
+        await stack.ComposeWithAsync(
+            $"training: {{ volumes: ['/dev/null:{Library}:ro'] }}", "up", "--wait", "--no-deps", "training");
+        try
+        {
+            var (status, notice) = await ReadCheckAsync("training", "lightgbm");
+            var errors = await new TrainingRuns(client, "test")
+                .RunAsync([DemoRun.Fraud, new("purchases")], _ => { }, default);
+
+            Assert.Equal("Healthy", status);
+            Assert.StartsWith("Trees are trained with FastTree.", notice, StringComparison.Ordinal);
+            Assert.All(errors.Values, Assert.Null);
+        }
+        finally
+        {
+            await stack.ComposeAsync("up", "--wait", "--no-deps", "training");
+        }
+    }
+
+    [Fact]
+    public async Task Packed_images_have_the_licence_texts_and_libtorch_on_request()
+    {
+        var build = new ImageBuild("localhost/ecom-test", new Release("0.0.0", "0", Address: null)) { Deep = true };
+
+        var images = await build.RunAsync(stack.GetPath(""), _ => { }, default);
+
+        Assert.Equal(ServiceDefinition.All.Count + 1, images.Count);
+        foreach (var image in images)
+        {
+            await RunImageAsync("--entrypoint=grep", image, "Apache License", $"/app/{Notices.FileName}");
+        }
+
+        const string Training = "localhost/ecom-test/ecom-training:0.0.0";
+        await RunImageAsync("--entrypoint=cat", Training, "/app/torch/LICENSE-LIBTORCH.txt");
+        await RunImageAsync(Training, "check-torch");
+        await ExternalCommand.RunAsync("docker", ["image", "rm", .. images], default);
+
+        static Task RunImageAsync(params string[] arguments) =>
+            ExternalCommand.RunAsync("docker", ["run", "--rm", "--network=none", .. arguments], default);
+    }
+
+    [Fact]
+    public async Task The_volumes_of_earlier_releases_open_with_their_data()
+    {
+        const string Earlier = "postgres: { image: 'postgres:15-trixie', entrypoint: docker-entrypoint.sh }, "
+            + "rabbitmq: { image: 'rabbitmq:3.13-management', entrypoint: docker-entrypoint.sh }";
+        var project = $"--project-name={stack.Project}-earlier";
+        string[] up = [project, "up", "--wait", "--no-deps", "--no-build", "postgres", "rabbitmq"];
+        string[] sql = [project, "exec", "postgres", "psql", "-U", "postgres", "-Atc"];
+        string[] broker = [project, "exec", "rabbitmq", "rabbitmqctl", "--silent"];
+        try
+        {
+            await stack.ComposeWithAsync(Earlier, up);
+            await stack.ComposeAsync([.. sql, "create table kept as select version()"]);
+            await stack.ComposeAsync([.. broker, "add_vhost", "kept"]);
+
+            await stack.ComposeAsync(up);
+            Assert.Equal("t", await stack.ComposeAsync([.. sql, "select version = version() from kept"]));
+
+            await stack.ComposeAsync([.. broker, "enable_feature_flag", "all"]);
+            await stack.ComposeAsync([.. up, "--force-recreate"]);
+            Assert.Contains("kept", (await stack.ComposeAsync([.. broker, "list_vhosts"])).Split());
+            Assert.DoesNotContain(
+                "needs RabbitMQ 4.2", await stack.ComposeAsync(project, "logs"), StringComparison.Ordinal);
+        }
+        finally
+        {
+            await stack.ComposeAsync(project, "down", "--volumes");
+        }
     }
 
     [Fact]
@@ -97,6 +175,14 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         Assert.Contains("BI_PASSWORD", failure.Message, StringComparison.Ordinal);
     }
 
+    private async Task<(string? Status, string? Description)> ReadCheckAsync(string service, string name)
+    {
+        using var client = stack.Connect();
+        var health = await Eventually.ReadAsync(() => client.TryReadHealthAsync(service, default), one => one != null);
+        var check = health.Rows().Single(one => (string?)one["name"] == name);
+        return ((string?)check["status"], (string?)check["description"]);
+    }
+
     /// <returns>A customer with personal recommendations.</returns>
     private async Task<string> AssertDemoWorksAsync(SystemClient client)
     {
@@ -110,14 +196,14 @@ public sealed class ComposeTests(ComposeStack stack) : IClassFixture<ComposeStac
         Assert.NotEmpty(results["fraudAlerts"]!.AsArray());
 
         var links = stack.DemoOutput.Split()
-            .Where(word => word.StartsWith($"{client.Address("console")}", StringComparison.Ordinal))
+            .Where(word => word.StartsWith(ConsoleUrl, StringComparison.Ordinal))
             .Where(word => !word.EndsWith("/shop", StringComparison.Ordinal))
             .ToArray();
         Assert.Equal(2, links.Length);
-        using var http = new HttpClient();
+        using var http = await ConnectToProxyAsync();
         using var page = await http.GetAsync(new Uri(links[^1]));
         Assert.Equal(HttpStatusCode.OK, page.StatusCode);
-        await InstalledConsole.AssertWorksAsync(client);
+        await InstalledConsole.AssertWorksAsync(client, stack.HttpsPort);
 
         // A container that exceeds its memory limit is restarted.
         Assert.All(await stack.InspectAsync(), container => Assert.Equal(0, (int)container!["RestartCount"]!));

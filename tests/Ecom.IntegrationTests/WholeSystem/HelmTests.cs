@@ -54,7 +54,7 @@ public sealed class HelmTests(KubernetesApi api) : IClassFixture<KubernetesApi>
                 [$"ecom-{service.Name}"],
                 pod["volumes"].Rows().Select(volume => (string?)volume["secret"]?["secretName"]).OfType<string>());
             Assert.Equal(trains, PodProcesses.GetMemoryLimit(container) != 512 << 20);
-            Assert.Equal(trains ? "amd64" : null, (string?)pod["nodeSelector"]?["kubernetes.io/arch"]);
+            Assert.Null(pod["nodeSelector"]?["kubernetes.io/arch"]);
         });
     }
 

@@ -11,20 +11,27 @@ internal sealed class ConsoleBrowser(IPlaywright playwright, IBrowserContext con
     private const string IsLoaded =
         """() => document.querySelector("h1") && !document.querySelector("[data-loading], .chart:empty")""";
 
+    public static Task<ConsoleBrowser> StartAsync(
+        SystemClient client, Action<string> report, CancellationToken cancellation) =>
+        StartAsync(client, proxyPort: null, report, cancellation);
+
+    /// <summary>With a port, names below localhost lead to a proxy on it, whose certificate is accepted.</summary>
     public static async Task<ConsoleBrowser> StartAsync(
-        SystemClient client, Action<string> report, CancellationToken cancellation)
+        SystemClient client, int? proxyPort, Action<string> report, CancellationToken cancellation)
     {
+        var proxyRule = proxyPort is null ? "" : $"MAP *.localhost 127.0.0.1:{proxyPort}, ";
         await DebianPackages.EnsureAsync([DebianPackages.HeadlessChromium], report, cancellation);
         var link = await SignInLink.CreateAsync(client, cancellation);
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(new()
         {
             ExecutablePath = $"/usr/bin/{DebianPackages.HeadlessChromium}",
-            Args = ["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+            Args = ["--disable-gpu", $"--host-resolver-rules={proxyRule}MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
         });
         var context = await browser.NewContextAsync(new()
         {
-            BaseURL = client.Address("console").AbsoluteUri,
+            BaseURL = link.GetLeftPart(UriPartial.Authority),
+            IgnoreHTTPSErrors = proxyPort is not null,
             ViewportSize = new() { Width = 1400, Height = 900 },
         });
         context.SetDefaultTimeout(TimeoutMilliseconds);

@@ -33,19 +33,11 @@ public sealed class ComposeFileTests
     });
 
     [Fact]
-    public void Only_the_services_with_x64_libraries_are_emulated() => Assert.All(ServiceDefinition.All, service =>
-    {
-        var packages = File.ReadAllText(Path.Combine(Repository.Root, "services", service.Name, "packages.lock.json"));
-
-        Assert.Equal(
-            FindAll(packages, "(LightGBM|TorchSharp)").Any(),
-            GetSection(service.Name).Contains("platform: linux/amd64", StringComparison.Ordinal));
-    });
+    public void No_service_is_emulated() => Assert.DoesNotContain("platform:", _file, StringComparison.Ordinal);
 
     [Fact]
-    public void The_command_has_the_backup_tools_of_the_server() => Assert.Equal(
-        FindAll(_file, @"image: postgres:(\d+)"),
-        FindAll(File.ReadAllText(Path.Combine(Repository.Root, "deploy/Dockerfile")), @"ARG POSTGRES_VERSION=(\d+)"));
+    public void The_command_has_the_backup_tools_of_the_server() =>
+        Assert.Equal(["cli", "postgres"], FindAll(_file, @"target: (\w+), args: \[POSTGRES_VERSION\]"));
 
     private static string GetSection(string name) => FindAll(_file, $@"\n  {name}:((\n    .*)+)").Single();
 
