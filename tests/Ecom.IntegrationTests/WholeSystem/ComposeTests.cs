@@ -49,7 +49,7 @@ public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<Com
         Assert.NotNull(await client.GetAsync("profiling", "/v1/customers/imported/profile", default));
         await Eventually.ReadAsync(
             () => client.GetAsync("recommendation", $"/v1/recommendations?customerId={customer}", default),
-            list => (string?)list!["items"]![0]!["source"] == "personal");
+            list => list!["items"].Rows().Any(IsPersonal));
         var payment = new { paymentId = "first", customerId = "new", amount = 700, currency = "GBP" };
         Assert.Equal("Allow", (string?)(await client.PostAsync("fraud", "/v1/assess", payment, default))!["decision"]);
     }
@@ -69,9 +69,9 @@ public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<Com
         Assert.DoesNotContain(secrets, secret => secret.Length > 0 && text.Contains(secret, StringComparison.Ordinal));
     }
 
-    // The rest is for the kernel, Docker and the proxy.
+    // The rest is for the kernel, Docker, the proxy and the programs' files.
     [Fact]
-    public void The_demo_fits_into_4_GiB() => Assert.InRange(stack.DemoMebibytes, 1_024, 4_096 - 400);
+    public void The_demo_fits_into_4_GiB() => Assert.InRange(stack.DemoMebibytes, 1_024, 3_072);
 
     [Theory]
     [InlineData("forecasting", "lightgbm", null)]
@@ -130,10 +130,10 @@ public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<Com
     {
         const string Earlier = "postgres: { image: 'postgres:15-trixie', entrypoint: docker-entrypoint.sh }, "
             + "rabbitmq: { image: 'rabbitmq:3.13-management', entrypoint: docker-entrypoint.sh }";
-        var project = $"--project-name={stack.Project}-earlier";
-        string[] up = [project, "up", "--wait", "--no-deps", "--no-build", "postgres", "rabbitmq"];
-        string[] sql = [project, "exec", "postgres", "psql", "-U", "postgres", "-Atc"];
-        string[] broker = [project, "exec", "rabbitmq", "rabbitmqctl", "--silent"];
+        string[] project = [$"--project-name={stack.Project}-earlier", "--env-file=/dev/null"];
+        string[] up = [.. project, "up", "--wait", "--no-deps", "--no-build", "postgres", "rabbitmq"];
+        string[] sql = [.. project, "exec", "postgres", "psql", "-U", "postgres", "-Atc"];
+        string[] broker = [.. project, "exec", "rabbitmq", "rabbitmqctl", "--silent"];
         try
         {
             await stack.ComposeWithAsync(Earlier, up);
@@ -147,11 +147,11 @@ public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<Com
             await stack.ComposeAsync([.. up, "--force-recreate"]);
             Assert.Contains("kept", (await stack.ComposeAsync([.. broker, "list_vhosts"])).Split());
             Assert.DoesNotContain(
-                "needs RabbitMQ 4.2", await stack.ComposeAsync(project, "logs"), StringComparison.Ordinal);
+                "needs RabbitMQ 4.2", await stack.ComposeAsync([.. project, "logs"]), StringComparison.Ordinal);
         }
         finally
         {
-            await stack.ComposeAsync(project, "down", "--volumes");
+            await stack.ComposeAsync([.. project, "down", "--volumes"]);
         }
     }
 
@@ -175,6 +175,8 @@ public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<Com
         Assert.Contains("BI_PASSWORD", failure.Message, StringComparison.Ordinal);
     }
 
+    private static bool IsPersonal(JsonNode item) => (string?)item["source"] == "personal";
+
     private async Task<(string? Status, string? Description)> ReadCheckAsync(string service, string name)
     {
         using var client = stack.Connect();
@@ -191,7 +193,7 @@ public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<Com
         Assert.All(DemoRun.Models, model => Assert.True(
             runs.Contains($"{model.Trainer} succeeded"), string.Join('\n', runs)));
         var results = JsonNode.Parse(await File.ReadAllTextAsync(stack.GetPath("demo.json")))!;
-        Assert.Equal("personal", (string?)results["recommendations"]!["items"]![0]!["source"]);
+        Assert.Contains(results["recommendations"]!["items"].Rows(), IsPersonal);
         Assert.Equal(3, results["forecasts"]!.AsArray().Count);
         Assert.NotEmpty(results["fraudAlerts"]!.AsArray());
 

@@ -5,10 +5,8 @@ namespace Ecom.IntegrationTests.WholeSystem;
 /// <summary>A Linux control group of either version, below which Docker puts containers.</summary>
 internal sealed record ControlGroup(string Name)
 {
-    // The file cache is left out, except for the files that programs have mapped.
-    private static readonly string[] _counters =
-        ["anon", "shmem", "file_mapped", "total_rss", "total_shmem", "total_mapped_file"];
-
+    // The file cache is left out, because the kernel can reclaim it.
+    private static readonly string[] _counters = ["anon", "shmem", "total_rss", "total_shmem"];
     private static readonly EnumerationOptions _everywhere = new() { RecurseSubdirectories = true };
 
     private string? _file;
