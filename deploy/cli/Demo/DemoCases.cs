@@ -34,14 +34,20 @@ internal static class DemoCases
             .OrderBy(one => (long?)one["amountAtRisk"]!["amount"])
             .ToArray();
         var ofThieves = ofCustomers.Where(one => $"{one["customerId"]}".StartsWith("x-", StringComparison.Ordinal));
-        if (isSimulated && ofThieves.FirstOrDefault(one => one != ofCustomers[0]) is { } thief)
+        var thief = isSimulated ? ofThieves.FirstOrDefault(one => one != ofCustomers[0]) : null;
+        if (thief is not null)
         {
             await PostAsync(thief, "close", new { outcome = "confirmed_fraud", note = "The cardholder denied it." });
         }
 
-        if (ofCustomers is [var mildest, ..])
+        // The mildest case may have a disputed payment, which the service refuses to call genuine.
+        var genuine = new { outcome = "false_positive", note = "The customer confirmed it." };
+        foreach (var caseId in ofCustomers.Where(one => one != thief).Select(one => one["caseId"]))
         {
-            await PostAsync(mildest, "close", new { outcome = "false_positive", note = "The customer confirmed it." });
+            if (await client.TryPostAsync("fraud", $"/v1/cases/{caseId}/close", genuine, cancellation) is not null)
+            {
+                break;
+            }
         }
 
         async Task<IReadOnlyList<JsonNode>> ListAsync(string path) =>
