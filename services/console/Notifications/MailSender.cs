@@ -1,6 +1,5 @@
 using System.Net.Sockets;
 using Ecom.Hosting.Http;
-using Ecom.Storage;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;

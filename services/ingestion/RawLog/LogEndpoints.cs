@@ -1,10 +1,8 @@
 using System.ComponentModel;
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
-using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
-using Ecom.Contracts.Payments;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 

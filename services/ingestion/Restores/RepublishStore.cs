@@ -1,9 +1,6 @@
 using System.Text;
 using Ecom.Contracts.Behaviour;
-using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
-using Ecom.Contracts.Orders;
-using Ecom.Contracts.Payments;
 using Ecom.Ingestion.RawLog;
 using Ecom.Messaging;
 using Ecom.Storage.Erasure;

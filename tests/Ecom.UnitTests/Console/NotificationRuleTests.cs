@@ -1,6 +1,5 @@
 using System.Globalization;
 using Ecom.Console.Notifications;
-using Xunit;
 
 namespace Ecom.UnitTests.Console;
 

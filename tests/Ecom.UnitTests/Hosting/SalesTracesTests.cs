@@ -3,7 +3,6 @@ using Ecom.Hosting.Telemetry;
 using Ecom.Testing;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
-using Xunit;
 
 namespace Ecom.UnitTests.Hosting;
 

@@ -2,7 +2,6 @@ using System.Text;
 using Ecom.Contracts.Behaviour;
 using Ecom.Ingestion.RawLog;
 using Ecom.Messaging;
-using Xunit;
 
 namespace Ecom.UnitTests.Ingestion;
 
