@@ -84,10 +84,10 @@ internal sealed class NotificationStore(NpgsqlDataSource database, IOptions<Priv
     /// <summary>Returns the errors of the last attempt by mail and in each channel, within the last day.</summary>
     public Task<List<string>> ListErrorsAsync(CancellationToken cancellation) => database.QueryAsync<string>(
         """
-        select distinct error from (
-            select distinct on (channel) error from notifications where attempted_at > @since
+        select concat_ws(': ', channel, error) from (
+            select distinct on (channel) channel, error from notifications where attempted_at > @since
             order by channel, attempted_at desc, id desc) as newest
-        where error is not null order by error
+        where error is not null order by 1
         """,
         new { since = clock.GetUtcNow().AddDays(-1) },
         cancellation);

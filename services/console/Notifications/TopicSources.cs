@@ -35,14 +35,15 @@ internal sealed class TopicSources(
         };
     }
 
-    private static async Task<Finding[]> ReadReordersAsync(ServiceApi api, CancellationToken cancellation)
+    private async Task<Finding[]> ReadReordersAsync(ServiceApi api, CancellationToken cancellation)
     {
         var open = await api.Forecasting($"v1/reorder-proposals?state=open").GetAllAsync<Proposal>(cancellation);
+        string Deadline(DateOnly? day) => day is null ? "" : day > format.Today ? $" by {Format.Day(day)}" : " today";
         return [.. open.OrderByDescending(one => one.NetRevenueAtRisk).Select(one => new Finding(
             one.ProductId,
             $"Reorder {one.Name ?? one.ProductId}",
             "/stock",
-            $"Order {Format.Count(one.Quantity, "unit")}{(one.OrderBy is { } day ? $" by {Format.Day(day)}" : "")}.",
+            $"Order {Format.Count(one.Quantity, "unit")}{Deadline(one.OrderBy)}.",
             $"The stock is {Format.Count(one.Stock)}."))];
     }
 

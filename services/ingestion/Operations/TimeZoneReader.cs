@@ -21,6 +21,12 @@ internal sealed class TimeZoneReader(NpgsqlDataSource database, TimeProvider clo
     public async Task<string?> FindProblemAsync(string name, CancellationToken cancellation)
     {
         var zone = TimeZoneInfo.FindSystemTimeZoneById(name);
+        if (zone.Id != name && zone.Id != TimeZoneInfo.Utc.Id)
+        {
+            // .NET ignores case only for zones that it has already loaded, so a service would fail at its next start.
+            return $"The name of a time zone is case-sensitive. Write {zone.Id} instead.";
+        }
+
         if (await CompareAsync(zone, cancellation) is not { } problem)
         {
             return null;

@@ -75,6 +75,12 @@ public sealed class StoredShopTests(IngestionFixture ingestion, Backends backend
     }
 
     [Fact]
+    public Task A_time_zone_in_lower_case_is_refused_although_the_process_has_loaded_it() => PutAsync(
+        ingestion.Service,
+        $$"""{"timeZone":"{{TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin").Id.ToLowerInvariant()}}"}""",
+        status: 400);
+
+    [Fact]
     public async Task A_shop_that_has_such_a_zone_starts_and_saves_other_settings()
     {
         var database = await backends.CreateFilledDatabaseAsync(
