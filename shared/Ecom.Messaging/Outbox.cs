@@ -1,5 +1,6 @@
 using System.Data;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Threading.Channels;
 using Ecom.Storage.Postgres;
 using MassTransit.Serialization;
@@ -14,6 +15,9 @@ public sealed class Outbox(NpgsqlDataSource database)
     // MassTransit's own options indent, which would make a third of every message white space.
     private static readonly JsonSerializerOptions _json =
         new(SystemTextJsonMessageSerializer.Options) { WriteIndented = false };
+
+    private static readonly JsonSerializerOptions _withoutNulls =
+        new(_json) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
     private readonly Channel<bool> _signal = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
@@ -83,6 +87,10 @@ public sealed class Outbox(NpgsqlDataSource database)
     /// <summary>Serializes a message, or part of one, as the UTF-8 JSON that is sent on the bus.</summary>
     public static byte[] Serialize(object message) =>
         JsonSerializer.SerializeToUtf8Bytes(message, message.GetType(), _json);
+
+    /// <summary>Serializes a message like <see cref="Serialize"/>, but leaves out the fields that are null.</summary>
+    public static byte[] SerializeWithoutNulls(object message) =>
+        JsonSerializer.SerializeToUtf8Bytes(message, message.GetType(), _withoutNulls);
 
     /// <summary>Reads what <see cref="Serialize"/> wrote.</summary>
     public static T Deserialize<T>(string json) => JsonSerializer.Deserialize<T>(json, _json)

@@ -2,35 +2,24 @@ using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
-using MassTransit.Serialization;
 
 namespace Ecom.Ingestion.RawLog;
 
 /// <summary>The log stores a message without its null fields. Readers get them back, as the bus has them.</summary>
 internal static class LogBody
 {
-    private static readonly JsonSerializerOptions _stored = new(SystemTextJsonMessageSerializer.Options)
-    {
-        WriteIndented = false,
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    };
-
     /// <summary>The kinds of events that are messages of their own. Others are interactions or custom events.</summary>
     public static IReadOnlyDictionary<string, Type> MessageTypes { get; } = new[]
     {
         typeof(OrderPlaced), typeof(OrderCancelled), typeof(OrderRefunded), typeof(PaymentAttempted),
         typeof(PaymentDisputed), typeof(ProductChanged), typeof(CustomerIdentified), typeof(OrderChanged),
     }.ToDictionary(type => type.Name);
-
-    public static byte[] ToStored(object message) =>
-        JsonSerializer.SerializeToUtf8Bytes(message, message.GetType(), _stored);
 
     public static string ToPublished(string kind, string stored)
     {

@@ -44,7 +44,7 @@ internal static class LogWriter
             await WriteTextAsync(import, read.AnonymousId, cancellation);
             await import.WriteAsync(read.Backfill, NpgsqlDbType.Boolean, cancellation);
             await import.WriteAsync(busMessageId, NpgsqlDbType.Uuid, cancellation);
-            await import.WriteAsync(LogBody.ToStored(message), NpgsqlDbType.Text, cancellation);
+            await import.WriteAsync(Outbox.SerializeWithoutNulls(message), NpgsqlDbType.Text, cancellation);
             if (link is null)
             {
                 await import.WriteNullAsync(cancellation);
@@ -53,7 +53,7 @@ internal static class LogWriter
             else
             {
                 await import.WriteAsync(link.EventId, NpgsqlDbType.Uuid, cancellation);
-                await import.WriteAsync(LogBody.ToStored(link), NpgsqlDbType.Text, cancellation);
+                await import.WriteAsync(Outbox.SerializeWithoutNulls(link), NpgsqlDbType.Text, cancellation);
             }
         }
 

@@ -192,10 +192,14 @@ public sealed class AssistantTests(EmptyShop shop)
         await Admin.PostAsync(
             "fraud", "/v1/lists", new { name = "thieves", entity = "email", action = "Block", description = "Theft" });
         await Admin.PostAsync("fraud", "/v1/lists/thieves/entries", new { value = email, reason = "Theft" });
-        await Admin.PostAsync(
-            "fraud",
-            "/v1/assess",
-            new { paymentId = Buyer, customerId = Buyer, amount = 2500, currency = "GBP", email });
+
+        // A new list applies only once the service has loaded it.
+        await Eventually.BeTrueAsync(async () =>
+        {
+            var id = $"{Buyer}-{Guid.NewGuid():N}";
+            var payment = new { paymentId = id, customerId = id, amount = 2500, currency = "GBP", email };
+            return $"{(await Admin.PostAsync("fraud", "/v1/assess", payment))["decision"]}" != "Allow";
+        });
         await WaitAsync(
             "analytics",
             $"/v1/stats?metrics=orders,product_visits&filter=campaign:for-{Buyer}",
@@ -213,7 +217,7 @@ public sealed class AssistantTests(EmptyShop shop)
             forecasts => forecasts.AsArray().Count(one => (int)one!["historyDays"]! >= 5) == 2);
         await WaitAsync(
             "forecasting", "/v1/reorder-proposals?state=open&supplier=kiln", open => open is JsonArray { Count: 2 });
-        await WaitAsync("fraud", "/v1/results/stopped", stopped => (bool)stopped["screened"]!);
+        await WaitAsync("fraud", "/v1/results/stopped", stopped => (int)stopped["undecided"]! > 0);
 
         object Track(string name, int back, object properties) => new
         {

@@ -19,11 +19,12 @@ public sealed class LogBodyTests
                 .Select(one => (nameof(CustomEvent), (object)one)),
         ];
 
-        Assert.Contains(events, one => Outbox.Serialize(one.Message).Length > LogBody.ToStored(one.Message).Length);
+        Assert.Contains(
+            events, one => Outbox.Serialize(one.Message).Length > Outbox.SerializeWithoutNulls(one.Message).Length);
         foreach (var (kind, message) in events)
         {
             var published = Encoding.UTF8.GetString(Outbox.Serialize(message));
-            var stored = Encoding.UTF8.GetString(LogBody.ToStored(message));
+            var stored = Encoding.UTF8.GetString(Outbox.SerializeWithoutNulls(message));
 
             Assert.DoesNotContain(":null", stored, StringComparison.Ordinal);
             Assert.Equal(published, LogBody.ToPublished(kind, stored));
