@@ -62,7 +62,7 @@ internal static class ConsoleCommands
                     tab, found.FirstOrDefault() ?? throw new SetupException($"{path} is empty. Run ./ecom demo."));
             }
 
-            var file = Path.Combine("docs", "start", "images", $"{name}.png");
+            var file = Path.Combine("docs", "images", $"{name}.png");
             await tab.ScreenshotAsync(new() { Path = Path.Combine(Repository.Root, file) });
             report(file);
         }

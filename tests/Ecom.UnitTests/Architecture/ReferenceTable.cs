@@ -21,19 +21,20 @@ internal static class ReferenceTable
     private static readonly string[] _allowedForServices =
     [
         "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", .. ServiceLibraries, "Ecom.Client",
-        "Ecom.Import", "Ecom.Ledger",
+        "Ecom.Import", "Ecom.Ledger", "Ecom.Api",
     ];
 
     private static readonly Dictionary<string, string[]> _allowed = new()
     {
         ["Ecom.Contracts"] = [],
         ["Ecom.Ledger"] = ["Ecom.Contracts"],
+        ["Ecom.Api"] = ["Ecom.Contracts", "Ecom.Rules", "Ecom.Shops"],
         ["Ecom.Features"] = ["Ecom.Contracts", "Ecom.Ledger", "Ecom.Algorithms"],
         ["Ecom.Algorithms"] = [],
         ["Ecom.Algorithms.Trees"] = ["Ecom.Algorithms"],
         ["Ecom.Algorithms.Deep"] = ["Ecom.Algorithms"],
         ["Ecom.Rules"] = [],
-        [Core] = ["Ecom.Algorithms", "Ecom.Contracts", "Ecom.Rules", "Ecom.Shops"],
+        [Core] = ["Ecom.Algorithms", "Ecom.Api", "Ecom.Contracts", "Ecom.Rules", "Ecom.Shops"],
         ["Ecom.Shops"] = [],
         ["Ecom.Hosting"] = ["Ecom.Shops"],
         ["Ecom.Storage"] = ["Ecom.Hosting", "Ecom.Shops"],
@@ -48,7 +49,7 @@ internal static class ReferenceTable
         [
             "Ecom.Cli", "Ecom.Client", "Ecom.Simulator", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",
             "Ecom.Algorithms.Deep", "Ecom.Rules", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import", "Ecom.Forecasting",
-            "Ecom.Training", Core,
+            "Ecom.Training", "Ecom.Api", Core,
         ],
     };
 
