@@ -30,6 +30,12 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
 
     public static string Day(DateOnly? day) => day?.ToString("d MMM yyyy", _culture) ?? None;
 
+    public static string DayAndMonth(DateOnly? day) => day?.ToString("d MMM", _culture) ?? None;
+
+    public static string Month(DateOnly? day) => day?.ToString("MMM yyyy", _culture) ?? None;
+
+    public static string Exact(double? value) => value?.ToString("#,0.##########", _culture) ?? None;
+
     public static string Duration(TimeSpan? duration) => duration switch
     {
         null => None,
