@@ -1,4 +1,4 @@
-# The whole system in containers. docs/operate/compose.md is its manual.
+# The whole system in containers. docs/operate/install.md is its manual.
 #   docker compose run --rm --build demo   starts everything, loads a sample shop and prints a sign-in link
 #   docker compose up -d --build           starts an empty shop, with its console at http://127.0.0.1:5108
 #   docker compose run --rm ecom status    runs a command

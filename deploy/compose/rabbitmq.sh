@@ -10,7 +10,7 @@ if [ -f $upgraded ] || [ ! -f $flags ] || { grep -qF rabbitmq_4.2.0 $flags && gr
     # There is no way back, whichever flags a later version lists.
     touch $upgraded
 elif [ -d /opt/4.2/rabbitmq ]; then
-    echo "This volume needs RabbitMQ 4.2. See 'Upgrade the servers' in docs/operate/compose.md."
+    echo "This volume needs RabbitMQ 4.2. See 'Upgrade the servers' in docs/operate/upgrade.md."
     export RABBITMQ_HOME=/opt/4.2/rabbitmq ERL_ROOTDIR=/opt/4.2/erlang/lib/erlang
     export RABBITMQ_PLUGINS_DIR="$RABBITMQ_HOME/plugins" PATH="$RABBITMQ_HOME/sbin:$ERL_ROOTDIR/bin:$PATH"
 fi

@@ -14,12 +14,12 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-/// <summary>Checks the manual's page on retention against what the system stores.</summary>
+/// <summary>Checks the manual's page on personal data against what the system stores.</summary>
 [Collection(nameof(DemoShop)), Lane(Lane.Alone)]
 public sealed class ErasureProofTests(DemoShop shop)
 {
     private static readonly string _manual =
-        File.ReadAllText(Path.Combine(Repository.Root, "docs", "operate", "retention.md"));
+        File.ReadAllText(Path.Combine(Repository.Root, "docs", "operate", "privacy.md"));
 
     private static readonly Dictionary<string, string> _exported = new()
     {
