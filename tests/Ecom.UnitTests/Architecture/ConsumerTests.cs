@@ -22,11 +22,11 @@ public sealed class ConsumerTests
 
     [Fact]
     public void The_page_on_messages_names_every_consumer() =>
-        Guard.Holds(Unlisted(ServiceTypes.InServices, Repository.Read("docs/reference/messages.md")));
+        Guard.Holds(Unlisted(ServiceTypes.InServices, Repository.Read("docs/reference/api.md")));
 
     [Fact]
     public void The_page_on_messages_names_no_consumer_that_is_not_there() =>
-        Guard.Holds(Nonexistent(ServiceTypes.InServices, Repository.Read("docs/reference/messages.md")));
+        Guard.Holds(Nonexistent(ServiceTypes.InServices, Repository.Read("docs/reference/api.md")));
 
     [Fact]
     public void A_consumer_of_another_shape_is_caught()
@@ -143,7 +143,7 @@ public sealed class ConsumerTests
         return Consumers(types)
             .Where(consumer => !listed.Contains(consumer))
             .Select(consumer =>
-                $"docs/reference/messages.md: name {consumer.Service} as a consumer in the row `{consumer.Message}`.");
+                $"docs/reference/api.md: name {consumer.Service} as a consumer in the row `{consumer.Message}`.");
     }
 
     private static IEnumerable<string> Nonexistent(IEnumerable<Type> types, string page)
@@ -151,7 +151,7 @@ public sealed class ConsumerTests
         var consumers = Consumers(types).ToHashSet();
         return Listed(page)
             .Where(listed => !consumers.Contains(listed))
-            .Select(listed => $"docs/reference/messages.md: {listed.Service} does not consume `{listed.Message}`.");
+            .Select(listed => $"docs/reference/api.md: {listed.Service} does not consume `{listed.Message}`.");
     }
 
     private static IEnumerable<(string Message, string Service)> Consumers(IEnumerable<Type> types) =>

@@ -9,7 +9,7 @@ using Ecom.Messaging;
 namespace Ecom.UnitTests.Contracts;
 
 /// <summary>Generates the AsyncAPI document from the contracts, their comments and their golden files.</summary>
-/// <remarks>Publishers and consumers come from the table in docs/reference/messages.md.</remarks>
+/// <remarks>Publishers and consumers come from the table in docs/reference/api.md.</remarks>
 internal sealed class AsyncApiDocument
 {
     // The parts that do not follow from the contracts.
@@ -73,7 +73,7 @@ internal sealed class AsyncApiDocument
             [message.Name] = Describe(message, envelope, JsonNode.Parse(example.Span)!),
         });
 
-        var row = MarkdownTable.Section(Repository.Read("docs/reference/messages.md"), "Messages")
+        var row = MarkdownTable.Section(Repository.Read("docs/reference/api.md"), "Messages")
             .Select(line => line.Split('|'))
             .Single(cells => cells.Length > 3 && cells[1].Trim() == $"`{Messages.GetName(message)}`");
         AddOperations(message.Name, "send", row[2]);

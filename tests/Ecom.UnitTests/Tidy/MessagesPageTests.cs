@@ -2,10 +2,10 @@ using Ecom.UnitTests.Contracts;
 
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>docs/reference/messages.md lists every message of the contracts, and nothing else.</summary>
+/// <summary>docs/reference/api.md lists every message of the contracts, and nothing else.</summary>
 public sealed class MessagesPageTests
 {
-    private const string Page = "docs/reference/messages.md";
+    private const string Page = "docs/reference/api.md";
 
     private static readonly string[] _messages = ["Orders.OrderPlaced", "Models.TrainModel"];
 
