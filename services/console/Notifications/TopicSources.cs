@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Ecom.Console.Connectors;
@@ -37,7 +38,8 @@ internal sealed class TopicSources(
 
     private async Task<Finding[]> ReadReordersAsync(ServiceApi api, CancellationToken cancellation)
     {
-        var open = await api.Forecasting($"v1/reorder-proposals?state=open").GetAllAsync<Proposal>(cancellation);
+        var open = await api.Forecasting($"v1/reorder-proposals?state=open")
+            .GetAllAsync<ReorderProposal>(cancellation);
         string Deadline(DateOnly? day) => day is null ? "" : day > format.Today ? $" by {Format.Day(day)}" : " today";
         return [.. open.OrderByDescending(one => one.NetRevenueAtRisk).Select(one => new Finding(
             one.ProductId,

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Console.Stock;
 
 namespace Ecom.Console.Products;
@@ -13,8 +14,8 @@ internal sealed class ProductTimeline(ProductPlan plan, Format format, int pastD
     private const string PromotionColor = "#d9548f";
 
     private readonly DateOnly _first = format.Today.AddDays(1 - pastDays);
-    private readonly ForecastDay[] _forecast = plan.Forecast?.Days ?? [];
-    private readonly StockDay[] _past = plan.Stock?.Days ?? [];
+    private readonly IReadOnlyList<ForecastDay> _forecast = plan.Forecast?.Days ?? [];
+    private readonly IReadOnlyList<StockDay> _past = plan.Stock?.Days ?? [];
 
     private enum Panel
     {

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Ecom.Console.PricePlans;
@@ -35,7 +36,7 @@ public sealed record CalendarEntry(
     public string Caption => Plan switch
     {
         Promotion => $"{Name}, {Details}",
-        CalendarEvent => Name,
+        SalesEvent => Name,
         _ => $"{Kinds[Kind].Title}: {Name}",
     };
 
@@ -46,10 +47,10 @@ public sealed record CalendarEntry(
     {
         var lists = await Task.WhenAll(
             ReadAsync<Promotion>("promotions", Create, from),
-            productId is null ? ReadAsync<CalendarEvent>("events", Create, from) : Task.FromResult<CalendarEntry[]>([]),
+            productId is null ? ReadAsync<SalesEvent>("events", Create, from) : Task.FromResult<CalendarEntry[]>([]),
             ReadAsync<Launch>("launches", Create),
-            ReadAsync<PricePlan<MarkdownPlan>>("markdowns", one => Create(one, format)),
-            ReadAsync<PricePlan<TestPlan>>("price-tests", one => Create(one, format)));
+            ReadAsync<Markdown>("markdowns", one => Create(one, format)),
+            ReadAsync<PriceTest>("price-tests", one => Create(one, format)));
         return [.. lists.SelectMany(list => list).OrderBy(entry => entry.FirstDay)];
 
         async Task<CalendarEntry[]> ReadAsync<T>(string path, Func<T, CalendarEntry> create, DateOnly? first = null)
@@ -69,7 +70,7 @@ public sealed record CalendarEntry(
         Scope = one.Category ?? (one.Products is { } some ? Format.Count(some.Length, "product") : "Whole shop"),
     };
 
-    private static CalendarEntry Create(CalendarEvent one) =>
+    private static CalendarEntry Create(SalesEvent one) =>
         new(one, "event", one.EventId, one.Name, one.FirstDay, one.LastDay, Format.Words(one.Kind))
         {
             Scope = one.Category ?? "Whole shop",
@@ -77,7 +78,11 @@ public sealed record CalendarEntry(
 
     private static CalendarEntry Create(Launch one)
     {
-        var details = $"{one.Plan}. {Format.Count(one.Sold)} sold so far."
+        var plan = one.Units is { } units
+            ? $"{Format.Count(units, "unit")} until {Format.Day(one.LastDay)}"
+            : $"{(one.Like is null ? "Replaces" : "Like")} {one.SourceName ?? one.SourceId}"
+                + (one.Factor == 1 ? "" : $", at {Format.Percent(one.Factor)}");
+        var details = $"{plan}. {Format.Count(one.Sold)} sold so far."
             + (one.Weight is null ? "" : $" The plan makes up {Format.Percent(one.Weight)} of the forecast.")
             + (one.ProductsWithoutStock == 0 ? "" : " Report its stock, even if it is 0, to get a proposal.");
         return new(one, "launch", one.Id, one.Name ?? one.Id, one.FirstDay, one.LastDay, details)
@@ -87,7 +92,7 @@ public sealed record CalendarEntry(
         };
     }
 
-    private static CalendarEntry Create(PricePlan<MarkdownPlan> one, Format format)
+    private static CalendarEntry Create(Markdown one, Format format)
     {
         var details = $"{Format.Words(one.State)}. {Format.Count(one.Plan.Units, "unit")} to sell, with an expected "
             + $"revenue of {format.Money(one.Plan.WithMarkdown.Sales)}."
@@ -100,7 +105,7 @@ public sealed record CalendarEntry(
         };
     }
 
-    private static CalendarEntry Create(PricePlan<TestPlan> one, Format format)
+    private static CalendarEntry Create(PriceTest one, Format format)
     {
         var name = $"{format.Money(one.Plan.TestPrice)} against {format.Money(one.Plan.Price)}";
         return new(one, "test", $"{one.Id}", name, one.Plan.FirstDay, one.Plan.LastDay, Format.Words(one.State))

@@ -1,17 +1,17 @@
 using System.Globalization;
+using Ecom.Api.Forecasting;
 
 namespace Ecom.Console.Stock;
 
-/// <summary>The sales and the expected demand of a product, a group, a category or the shop.</summary>
-public sealed record Outlook(
-    DateOnly Origin, int Products, int ProductsWithoutPrice, OutlookPeriod Year, OutlookPeriod[] Periods)
+/// <summary>Draws the sales and the expected demand of a product, a group, a category or the shop.</summary>
+internal static class Outlook
 {
     public const string LastYearColor = "#22a06b";
 
     /// <summary>Returns the chart. A period that has begun shows its remaining demand on top of its sales.</summary>
-    public object ToOption(Format format, bool inMoney = false)
+    public static object ToOption(this OutlookResponse outlook, Format format, bool inMoney = false)
     {
-        var periods = Periods.SkipWhile(one => one is { Sold: null, Expected: null }).ToArray();
+        var periods = outlook.Periods.SkipWhile(one => one is { Sold: null, Expected: null }).ToArray();
         Series[] series = inMoney
             ? Draw(
                 one => Major(one.SoldNetRevenue), one => Major(one.NetRevenue), one => Major(one.LastYearNetRevenue))
@@ -65,25 +65,4 @@ public sealed record Outlook(
         object? LineStyle = null,
         object? AreaStyle = null,
         object? Tooltip = null);
-}
-
-/// <summary>A day, week or month of an outlook. Revenue is in minor units.</summary>
-public sealed record OutlookPeriod(
-    DateOnly FirstDay,
-    DateOnly LastDay,
-    double? Expected,
-    double? Low80,
-    double? High80,
-    long? NetRevenue,
-    long? Sold,
-    long? SoldNetRevenue,
-    long? LastYear,
-    long? LastYearNetRevenue)
-{
-    public string Title => LastDay > FirstDay.AddDays(6)
-        ? FirstDay.ToString("MMM yyyy", CultureInfo.InvariantCulture)
-        : Format.Day(FirstDay);
-
-    /// <summary>The change of the units against last year, as a share.</summary>
-    public double? Growth => LastYear > 0 ? ((Expected + (Sold ?? 0)) / LastYear) - 1 : null;
 }

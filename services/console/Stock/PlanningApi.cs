@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Console.Api;
 
 namespace Ecom.Console.Stock;
@@ -24,7 +25,7 @@ internal static class PlanningApi
     /// <summary>Reads the terms that a product does not inherit, in the form in which they are saved.</summary>
     public static async Task<SupplyTerms> GetOwnTermsAsync(this ServiceApi api, string productId) =>
         await api.Forecasting($"v1/supply?productId={productId}").GetAsync<SupplyTerms[]>() is [var terms]
-            ? terms with { ProductId = null }
+            ? terms
             : new SupplyTerms();
 
     public static Task<Purchase> PreviewOrderAsync(this ServiceApi api, string? supplier, IEnumerable<object> lines) =>

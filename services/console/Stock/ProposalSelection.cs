@@ -1,29 +1,31 @@
+using Ecom.Api.Forecasting;
+
 namespace Ecom.Console.Stock;
 
 /// <summary>The proposals that a planner has selected, and the quantities typed for them.</summary>
 internal sealed class ProposalSelection
 {
-    private Dictionary<Guid, Proposal> _rows = [];
+    private Dictionary<Guid, ReorderProposal> _rows = [];
 
     public ProposalDraft Draft { get; private set; } = new([], []);
 
     /// <summary>The selected proposals as they were last read.</summary>
-    public IReadOnlyCollection<Proposal> Rows => _rows.Values;
+    public IReadOnlyCollection<ReorderProposal> Rows => _rows.Values;
 
-    public bool Contains(Proposal row) => _rows.ContainsKey(row.ProposalId);
+    public bool Contains(ReorderProposal row) => _rows.ContainsKey(row.ProposalId);
 
     /// <summary>Whether the service now proposes another quantity than when the row was selected.</summary>
-    public bool IsRevised(Proposal row) => GetProposed(row) != row.Quantity;
+    public bool IsRevised(ReorderProposal row) => GetProposed(row) != row.Quantity;
 
-    public string? GetText(Proposal row) => Draft.Typed.GetValueOrDefault(row.ProposalId, $"{GetProposed(row)}");
+    public string? GetText(ReorderProposal row) => Draft.Typed.GetValueOrDefault(row.ProposalId, $"{GetProposed(row)}");
 
-    public int? GetQuantity(Proposal row) => int.TryParse(GetText(row), out var units) ? units : null;
+    public int? GetQuantity(ReorderProposal row) => int.TryParse(GetText(row), out var units) ? units : null;
 
-    public void SetText(Proposal row, string? quantity) =>
+    public void SetText(ReorderProposal row, string? quantity) =>
         (Draft.Typed[row.ProposalId], Draft.Selected[row.ProposalId], _rows[row.ProposalId]) =
             (quantity, row.Quantity, row);
 
-    public void Select(Proposal row, bool isSelected)
+    public void Select(ReorderProposal row, bool isSelected)
     {
         if (isSelected)
         {
@@ -37,7 +39,7 @@ internal sealed class ProposalSelection
     }
 
     /// <summary>Forgets both the selection and the typed quantities of some rows.</summary>
-    public void Remove(params Proposal[] rows)
+    public void Remove(params ReorderProposal[] rows)
     {
         foreach (var row in rows)
         {
@@ -48,7 +50,7 @@ internal sealed class ProposalSelection
 
     /// <summary>Takes over the part of a draft whose proposals are still open.</summary>
     /// <returns>The number of selected proposals that are not.</returns>
-    public int Restore(ProposalDraft draft, IEnumerable<Proposal> open)
+    public int Restore(ProposalDraft draft, IEnumerable<ReorderProposal> open)
     {
         var known = open.ToLookup(row => row.ProposalId);
         Draft = new(
@@ -58,7 +60,7 @@ internal sealed class ProposalSelection
         return draft.Selected.Count - _rows.Count;
     }
 
-    private int GetProposed(Proposal row) => Draft.Selected.GetValueOrDefault(row.ProposalId, row.Quantity);
+    private int GetProposed(ReorderProposal row) => Draft.Selected.GetValueOrDefault(row.ProposalId, row.Quantity);
 }
 
 /// <summary>The work on proposals that the browser keeps, by proposal id.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Ecom.Api.Forecasting;
 
 namespace Ecom.Console.Stock;
 
@@ -16,11 +17,11 @@ public abstract record DeliveryTerms
     public long? OrderCost { get; set; }
 }
 
-/// <summary>A supplier with its terms and deliveries.</summary>
-public sealed record Supplier(
-    string SupplierId, string Name, long Products = 0, long OpenOrders = 0, double? DeliveryDays = null)
-    : DeliveryTerms
+/// <summary>The form for a supplier's terms.</summary>
+public sealed record SupplierTerms : DeliveryTerms
 {
+    public string? Name { get; set; }
+
     public string? Address { get; set; }
 
     public string? Currency { get; set; }
@@ -29,21 +30,21 @@ public sealed record Supplier(
 
     public string[] OrderDays { get; set; } = [];
 
-    public List<ClosedPeriod> ClosedPeriods { get; init; } = [];
+    public List<PeriodInput> ClosedPeriods { get; init; } = [];
 
     public bool HasOrderDay(DayOfWeek day) => OrderDays.Contains($"{day}", StringComparer.OrdinalIgnoreCase);
 }
 
 /// <summary>The days of a supplier's holiday.</summary>
-public sealed record ClosedPeriod
+public sealed record PeriodInput
 {
     public DateOnly? FirstDay { get; set; }
 
     public DateOnly? LastDay { get; set; }
 }
 
-/// <summary>How a product is bought.</summary>
-public sealed record SupplyTerms(string? ProductId = null) : DeliveryTerms
+/// <summary>The form for a product's own terms.</summary>
+public sealed record SupplyTerms : DeliveryTerms
 {
     public const string DefaultPolicy = "order_up_to";
 
@@ -80,7 +81,7 @@ public sealed record SupplyTerms(string? ProductId = null) : DeliveryTerms
 
     public long? HoldingCost { get; set; }
 
-    public string DescribePolicy() => Policies.First(policy => policy.Value == (Policy ?? DefaultPolicy)).Text;
+    public static string Describe(string? policy) => Policies.First(one => one.Value == (policy ?? DefaultPolicy)).Text;
 }
 
 /// <summary>All suppliers of the shop.</summary>

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Ecom.Console.Connectors;

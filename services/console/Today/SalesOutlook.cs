@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ecom.Api.Forecasting;
 using Ecom.Console.Api;
 using Ecom.Console.Sales;
 using Ecom.Console.Sales.Changes;
@@ -27,11 +28,11 @@ internal sealed record SalesOutlook(StatsReport Sales)
 
     public async Task<double[]> ReadForecastAsync(ServiceApi api, CancellationToken cancellation)
     {
-        var demand = await api.Forecasting($"v1/demand?by=day&limit=500").GetAsync<DemandDay[]>(cancellation);
+        var demand = await api.Forecasting($"v1/demand?by=day&limit=500").GetAsync<DemandTotal[]>(cancellation);
         return
         [
             .. Enumerable.Range(1, ForecastDays)
-                .Select(ahead => Array.Find(demand, day => day.Group == Sales.To.AddDays(ahead))?.NetRevenue)
+                .Select(ahead => Array.Find(demand, day => day.Group == $"{Sales.To.AddDays(ahead):O}")?.NetRevenue)
                 .TakeWhile(revenue => revenue is not null)
                 .Select(revenue => (double)revenue!.Value),
         ];
@@ -88,6 +89,4 @@ internal sealed record SalesOutlook(StatsReport Sales)
         var days = Enumerable.Range(0, sold.Length + Math.Max(1, Forecast.Length)).Select(Sales.From.AddDays);
         return chart.ToOption(days.Select(day => day.ToString("ddd d MMM", CultureInfo.InvariantCulture)), [.. series]);
     }
-
-    private sealed record DemandDay(DateOnly Group, long? NetRevenue);
 }

@@ -131,9 +131,3 @@ internal sealed class BundleStore(NpgsqlDataSource database)
         return [.. done.Values.SelectMany(parts => parts)];
     }
 }
-
-/// <summary>A product in a bundle.</summary>
-/// <param name="BundleId">The bundle's product id.</param>
-/// <param name="ProductId">The part's product id.</param>
-/// <param name="Quantity">The units of the part in one bundle.</param>
-internal sealed record BundlePart(string BundleId, string ProductId, int Quantity);

@@ -56,9 +56,9 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             Low95 = forecast.Low95,
             High95 = forecast.High95,
             Outlook = plan.Outlook,
-            Season = ForecastSeason.From(
+            Season = ForecastResponses.ToSeason(
                 usual.Season, source.Sales.ProductId, source is { IsMerged: true, Group: not null }, origin),
-            Backtests = [.. selected.Backtests.Select(MethodBacktest.From)],
+            Backtests = [.. selected.Backtests.Select(ForecastResponses.ToBacktest)],
             ChangeKinds = [.. plan.Changes.Select(change => DemandWarnings.GetName(change.Kind))],
             ChangeWarning = DemandWarnings.Describe(plan.Changes, isGroup: product.Group is not null),
             HistoryDays = completeDays,

@@ -103,6 +103,6 @@ internal static class LaunchForecast
         Low95 = [],
         High95 = [],
         HistoryDays = 0,
-        Backtests = [MethodBacktest.Untested(Method)],
+        Backtests = [ForecastResponses.Untested(Method)],
     };
 }

@@ -61,7 +61,7 @@ internal static class MethodEndpoints
             all is [var first, ..] ? first.Origin : stored.Origin,
             automatic,
             (await methods.ReadAsync([productId], cancellation)).GetValueOrDefault(productId),
-            [.. all.Select(ForecastResponse.From).Select(MethodForecast.From).OrderBy(one => one.Backtest.Rmse)]));
+            [.. all.Select(ForecastResponses.From).Select(Summarize).OrderBy(one => one.Backtest.Rmse)]));
     }
 
     private static async Task<Results<Ok<FixedMethod>, ValidationProblem>> PutMethod(
@@ -111,42 +111,8 @@ internal static class MethodEndpoints
         (await sales.FindUnknownAsync([productId], cancellation)).Count > 0
             ? Invalid.Field("productId", "This product is not in the catalogue or in any order.")
             : null;
-}
 
-/// <summary>The forecasting method to use for a product.</summary>
-/// <param name="Method">Name of the method.</param>
-/// <example>{"method": "arima"}</example>
-internal sealed record MethodRequest([property: Required] string? Method = null);
-
-/// <summary>A comparison of all forecasting methods on one product.</summary>
-/// <param name="ProductId">The product.</param>
-/// <param name="Origin">The last complete day of sales that the forecasts use.</param>
-/// <param name="Automatic">The method that back-tests choose.</param>
-/// <param name="Fixed">The method that a planner has fixed, or null if there is none.</param>
-/// <param name="Methods">The forecast of each method, lowest error first.</param>
-internal sealed record MethodsResponse(
-    string ProductId, DateOnly Origin, string Automatic, FixedMethod? Fixed, IReadOnlyList<MethodForecast> Methods);
-
-/// <summary>A product's forecast by one method.</summary>
-/// <param name="Method">The name of the forecasting method.</param>
-/// <param name="Backtest">The method's accuracy on past sales.</param>
-/// <param name="Next28Days">The expected demand of the next 28 days, in units.</param>
-/// <param name="Next28DaysIntervals">The intervals of that total.</param>
-/// <param name="SafetyStock">The units kept in reserve against uncertain demand and late deliveries.</param>
-/// <param name="ReorderPoint">The stock level, in units, at which an order is due.</param>
-/// <param name="OrderUpTo">The stock level, in units, that an order restores.</param>
-/// <param name="Days">The forecast for each day.</param>
-internal sealed record MethodForecast(
-    string Method,
-    MethodBacktest Backtest,
-    double Next28Days,
-    TotalIntervals? Next28DaysIntervals,
-    double SafetyStock,
-    double ReorderPoint,
-    double OrderUpTo,
-    IReadOnlyList<ForecastDay> Days)
-{
-    public static MethodForecast From(ForecastResponse forecast) => new(
+    private static MethodForecast Summarize(ForecastResponse forecast) => new(
         forecast.Method,
         forecast.Backtest,
         forecast.Next28Days,
@@ -156,3 +122,8 @@ internal sealed record MethodForecast(
         forecast.OrderUpTo,
         forecast.Days);
 }
+
+/// <summary>The forecasting method to use for a product.</summary>
+/// <param name="Method">Name of the method.</param>
+/// <example>{"method": "arima"}</example>
+internal sealed record MethodRequest([property: Required] string? Method = null);

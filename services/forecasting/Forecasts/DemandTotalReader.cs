@@ -145,29 +145,3 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
 /// The units sold times each day's catalogue price, less entered promotions, in minor units of the base currency.
 /// </param>
 internal sealed record RevenueBaseline(DateOnly From, DateOnly To, long Revenue);
-
-/// <summary>The combined expected demand of a group of products.</summary>
-/// <param name="Group">The category, the day or "shop". It is empty for products without a category.</param>
-/// <param name="Products">The number of products in the group.</param>
-/// <param name="Units">Expected units.</param>
-/// <param name="Low80">Lower end of the 80 % interval of the units.</param>
-/// <param name="High80">Upper end of the 80 % interval.</param>
-/// <param name="Low95">Lower end of the 95 % interval.</param>
-/// <param name="High95">Upper end of the 95 % interval.</param>
-/// <param name="Revenue">
-/// The expected revenue of the products with a known price, in minor units of the base currency, or null if none has
-/// one.
-/// </param>
-/// <param name="ProductsWithoutPrice">The number of products that the revenue excludes.</param>
-/// <param name="NetRevenue">The revenue without tax, in minor units.</param>
-internal sealed record DemandTotal(
-    string Group,
-    int Products,
-    double Units,
-    double Low80,
-    double High80,
-    double Low95,
-    double High95,
-    long? Revenue,
-    int ProductsWithoutPrice,
-    long? NetRevenue);

@@ -50,16 +50,3 @@ internal sealed class FixedMethodStore(NpgsqlDataSource database)
         $"product:{productId}",
         "select method from fixed_methods where product_id = @productId");
 }
-
-/// <summary>The forecasting method that a planner has fixed for a product.</summary>
-internal sealed record FixedMethod
-{
-    public required string ProductId { get; init; }
-
-    public required string Method { get; init; }
-
-    public required DateTimeOffset UpdatedAt { get; init; }
-
-    /// <summary>The person or API key that fixed the method.</summary>
-    public required string UpdatedBy { get; init; }
-}

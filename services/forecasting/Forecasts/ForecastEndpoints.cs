@@ -69,7 +69,7 @@ internal static class ForecastEndpoints
     private static async Task<Results<Ok<ForecastResponse>, ProblemHttpResult>> GetForecast(
         string productId, ForecastStore forecasts, CancellationToken cancellation) =>
         await forecasts.FindAsync(productId, cancellation) is { } forecast
-            ? TypedResults.Ok(ForecastResponse.From(forecast))
+            ? TypedResults.Ok(ForecastResponses.From(forecast))
             : NoForecast();
 
     private static async Task<Results<ContentHttpResult, ProblemHttpResult>> GetPlot(
@@ -129,7 +129,7 @@ internal static class ForecastEndpoints
             count,
             () => forecasts.CountAsync(category, search, change, cancellation));
         return format == CsvFile.Json
-            ? TypedResults.Ok(found.Select(ForecastResponse.From))
+            ? TypedResults.Ok(found.Select(ForecastResponses.From))
             : ForecastSheet.Create(found);
     }
 
@@ -141,20 +141,3 @@ internal static class ForecastEndpoints
         RunStore runs, CancellationToken cancellation) =>
         TypedResults.Accepted("/v1/forecast-runs", await runs.RequestRunAsync(cancellation));
 }
-
-/// <summary>The expected units on one day, with the 80 % and 95 % intervals.</summary>
-/// <param name="Day">The day, in the shop's time zone.</param>
-/// <param name="Expected">The expected demand in units.</param>
-/// <param name="Low80">The lower bound of the 80% interval, in units.</param>
-/// <param name="High80">The upper bound of the 80% interval, in units.</param>
-/// <param name="Low95">The lower bound of the 95% interval, in units.</param>
-/// <param name="High95">The upper bound of the 95% interval, in units.</param>
-internal sealed record ForecastDay(
-    DateOnly Day, double Expected, double Low80, double High80, double Low95, double High95);
-
-/// <summary>The 80 % and 95 % intervals of a total, in units.</summary>
-/// <param name="Low80">The lower bound of the 80% interval, in units.</param>
-/// <param name="High80">The upper bound of the 80% interval, in units.</param>
-/// <param name="Low95">The lower bound of the 95% interval, in units.</param>
-/// <param name="High95">The upper bound of the 95% interval, in units.</param>
-internal sealed record TotalIntervals(double Low80, double High80, double Low95, double High95);

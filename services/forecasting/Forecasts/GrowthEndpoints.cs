@@ -74,14 +74,3 @@ internal static class GrowthEndpoints
 /// <param name="Rate">The growth over the same weeks a year before, from -0.9 to 4.</param>
 /// <example>{"rate": 0.2}</example>
 internal sealed record GrowthRequest([property: Required] double? Rate = null);
-
-/// <summary>The shop's yearly growth. A value of 0.2 means 20% more.</summary>
-/// <param name="Rate">
-/// The growth that forecasts apply: the planned one, or else the part of the measured one that is expected to last.
-/// </param>
-/// <param name="Measured">
-/// The median product's growth in the last 26 weeks over a year before, or null if the history is too short.
-/// </param>
-/// <param name="Products">The number of products that were compared.</param>
-/// <param name="Planned">The growth that a planner has entered, or null.</param>
-internal sealed record ShopGrowth(double Rate, double? Measured, int Products, PlannedGrowth? Planned);

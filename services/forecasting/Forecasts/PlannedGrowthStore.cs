@@ -28,21 +28,13 @@ internal sealed class PlannedGrowthStore(NpgsqlDataSource database)
         _row.ChangeAsync(database, "delete from planned_growth", new { }, cancellation);
 }
 
-/// <summary>The growth that a planner expects instead of the measured one.</summary>
-internal sealed record PlannedGrowth
+/// <summary>Moves a forecast gradually from the measured growth to the planned one.</summary>
+internal static class GrowthPhaseIn
 {
     // Recent sales know the coming days better than a plan does.
     private const double PhaseInDays = 56;
 
-    /// <summary>The growth over the same weeks a year before. A value of 0.2 means 20% more.</summary>
-    public required double Rate { get; init; }
-
-    public required DateTimeOffset UpdatedAt { get; init; }
-
-    /// <summary>The person or API key that entered it.</summary>
-    public required string UpdatedBy { get; init; }
-
     /// <summary>Returns the multiplier for a coming day of a forecast that has the measured yearly factor.</summary>
-    public double GetFactor(int day, double measured) =>
-        double.Lerp(1, (1 + Rate) / measured, Math.Min(1, day / PhaseInDays));
+    public static double GetFactor(this PlannedGrowth planned, int day, double measured) =>
+        double.Lerp(1, (1 + planned.Rate) / measured, Math.Min(1, day / PhaseInDays));
 }

@@ -3,6 +3,7 @@ using Ecom.Algorithms.Inventory;
 using Ecom.Algorithms.Seasons;
 using Ecom.Storage.Postgres;
 using Npgsql;
+using ServiceCalibration = Ecom.Algorithms.Inventory.ServiceCalibration;
 
 namespace Ecom.Forecasting.Forecasts;
 

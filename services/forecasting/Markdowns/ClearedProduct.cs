@@ -86,8 +86,8 @@ internal sealed class ClearedProduct
                 Stock = one._stock.Stock,
                 Elasticity = Math.Round(one.Item.Response.Elasticity, 2),
                 ElasticitySource = one._source,
-                WithMarkdown = ClearanceOutcome.From(optimizer.Evaluate(index, schedule), one._stock.TaxFactor),
-                WithoutMarkdown = ClearanceOutcome.From(optimizer.Evaluate(index, default), one._stock.TaxFactor),
+                WithMarkdown = ClearanceOutcomes.From(optimizer.Evaluate(index, schedule), one._stock.TaxFactor),
+                WithoutMarkdown = ClearanceOutcomes.From(optimizer.Evaluate(index, default), one._stock.TaxFactor),
             };
             yield return planned with { Explanation = one.Explain(planned, group.Count > 1) };
         }

@@ -18,7 +18,7 @@ internal static class MarkdownEndpoints
 
     public static void MapMarkdowns(this IEndpointRouteBuilder app)
     {
-        new PricePlanEndpoints<Markdown>(PricePlan.Markdown, Markdown.From).Map(app, "/v1/markdowns", "markdown");
+        new PricePlanEndpoints<Markdown>(PricePlan.Markdown, ToMarkdown).Map(app, "/v1/markdowns", "markdown");
         app.MapPost("/v1/markdowns/preview", PreviewMarkdown)
             .WithName(nameof(PreviewMarkdown))
             .WithSummary("Proposes the prices that clear stock by a date at the highest revenue.")
@@ -103,13 +103,13 @@ internal static class MarkdownEndpoints
         }
 
         await runs.RequestFreshRunAsync(cancellation);
-        return TypedResults.Created($"/v1/markdowns/{plan.PlanId}", Markdown.From(plan, plans.Today));
+        return TypedResults.Created($"/v1/markdowns/{plan.PlanId}", ToMarkdown(plan, plans.Today));
     }
 
     private static async Task<Results<Ok<Markdown>, NotFound>> GetMarkdown(
         Guid id, PricePlanStore plans, CancellationToken cancellation) =>
         await plans.FindAsync(PricePlan.Markdown, id, cancellation) is { } plan
-            ? TypedResults.Ok(Markdown.From(plan, plans.Today))
+            ? TypedResults.Ok(ToMarkdown(plan, plans.Today))
             : TypedResults.NotFound();
 
     private static async Task<Results<Ok<IReadOnlyList<MarkdownProduct>>, NotFound, ValidationProblem>>
@@ -124,5 +124,8 @@ internal static class MarkdownEndpoints
         : TypedResults.Ok(await paging.PageAsync(
             await plans.ReadProductsAsync<MarkdownProduct>(id, paging.Offset, limit, cancellation),
             limit,
-            () => Task.FromResult<long>(Markdown.From(plan, plans.Today).Plan.Products)));
+            () => Task.FromResult<long>(ToMarkdown(plan, plans.Today).Plan.Products)));
+
+    private static Markdown ToMarkdown(PricePlan plan, DateOnly today) =>
+        new(plan.PlanId, plan.GetState(today), PricePlan.FromJson<MarkdownPlan>(plan.Details), plan.CreatedBy);
 }

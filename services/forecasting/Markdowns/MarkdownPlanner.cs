@@ -31,7 +31,7 @@ internal sealed class MarkdownPlanner(ProductStockReader stocks, PriceRuleStore 
                         continue;
                     }
 
-                    variants.Add(new ClearedProduct(sent, product, stock, PriceRules.Find(rules, stock.Category)));
+                    variants.Add(new ClearedProduct(sent, product, stock, AllowedPrices.FindRules(rules, stock.Category)));
                 }
 
                 planned.AddRange(
@@ -47,8 +47,8 @@ internal sealed class MarkdownPlanner(ProductStockReader stocks, PriceRuleStore 
             sent.ClearBy,
             products.Length,
             products.Sum(one => one.Units),
-            ClearanceOutcome.Sum(products, one => one.WithMarkdown),
-            ClearanceOutcome.Sum(products, one => one.WithoutMarkdown),
+            ClearanceOutcomes.Sum(products, one => one.WithMarkdown),
+            ClearanceOutcomes.Sum(products, one => one.WithoutMarkdown),
             Explain(products),
             skipped);
         return new MarkdownPreview(plan, products);
@@ -70,7 +70,7 @@ internal sealed class MarkdownPlanner(ProductStockReader stocks, PriceRuleStore 
             (products.Count(one => one is { Steps.Count: > 0, ElasticitySource: MarkdownProduct.Assumed }),
                 "The elasticity is assumed for"),
         ];
-        var total = ClearanceOutcome.Sum(products, one => one.WithMarkdown);
+        var total = ClearanceOutcomes.Sum(products, one => one.WithMarkdown);
         return string.Join(' ', parts.Where(part => part.Count > 0)
             .Select(part => $"{part.Text} {part.Count} {(part.Count == 1 ? "product" : "products")}.")
             .Append($"{total.DescribeLeftover(products.Sum(one => one.Units))}."));

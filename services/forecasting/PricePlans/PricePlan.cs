@@ -36,37 +36,6 @@ internal sealed record PricePlan
         CancelledOn is not null ? "cancelled" : today < FirstDay ? "planned" : today <= LastDay ? "running" : "ended";
 }
 
-/// <summary>The prices that a plan sets for one product.</summary>
-internal abstract record PriceSchedule
-{
-    public required string ProductId { get; init; }
-
-    /// <summary>The regular price, in minor units of the base currency.</summary>
-    public required long Price { get; init; }
-
-    /// <summary>The changes of price, in date order.</summary>
-    public IReadOnlyList<PriceStep> Steps { get; init; } = [];
-
-    /// <summary>Returns the prices to charge. A cancellation returns to the regular price.</summary>
-    public IEnumerable<ScheduledPrice> GetPrices(DateOnly? cancelledOn)
-    {
-        var steps = Steps.ToList();
-        if (cancelledOn is { } day)
-        {
-            var hasBegun = steps.Exists(step => step.FirstDay <= day);
-            steps.RemoveAll(step => step.FirstDay >= day);
-            steps.AddRange(hasBegun ? [new PriceStep(day, Price)] : []);
-        }
-
-        return steps.Select(step => new ScheduledPrice(ProductId, step.FirstDay, step.Price, Price));
-    }
-}
-
-/// <summary>A price that applies until the next step.</summary>
-/// <param name="FirstDay">The first day, in the shop's time zone.</param>
-/// <param name="Price">The price, in minor units of the base currency.</param>
-internal sealed record PriceStep(DateOnly FirstDay, long Price);
-
 /// <summary>A price for the shop to charge.</summary>
 /// <param name="ProductId">The product's id.</param>
 /// <param name="FirstDay">The first day, in the shop's time zone.</param>

@@ -77,7 +77,7 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
         }
 
         var all = (await plans.ReadProductsAsync<AnySchedule>(id, 0, int.MaxValue, cancellation))
-            .SelectMany(product => product.GetPrices(plan.CancelledOn)).OrderBy(price => price.FirstDay).ToArray();
+            .SelectMany(product => ListPrices(product, plan.CancelledOn)).OrderBy(price => price.FirstDay).ToArray();
         var (count, unit) = (ListQuery.MaxRows(format, limit), (decimal)Math.Pow(10, shop.MinorDigits));
         var page = all.Skip(paging.Offset).Take(count).ToArray();
         return format == CsvFile.Json
@@ -112,5 +112,19 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
     }
 
     // The fields that tests and markdowns share.
+    /// <summary>Returns the prices to charge. A cancellation returns to the regular price.</summary>
+    private static IEnumerable<ScheduledPrice> ListPrices(PriceSchedule product, DateOnly? cancelledOn)
+    {
+        var steps = product.Steps.ToList();
+        if (cancelledOn is { } day)
+        {
+            var hasBegun = steps.Exists(step => step.FirstDay <= day);
+            steps.RemoveAll(step => step.FirstDay >= day);
+            steps.AddRange(hasBegun ? [new PriceStep(day, product.Price)] : []);
+        }
+
+        return steps.Select(step => new ScheduledPrice(product.ProductId, step.FirstDay, step.Price, product.Price));
+    }
+
     private sealed record AnySchedule : PriceSchedule;
 }

@@ -14,7 +14,7 @@ internal static class PriceTestEndpoints
 {
     public static void MapPriceTests(this IEndpointRouteBuilder app)
     {
-        new PricePlanEndpoints<PriceTest>(PricePlan.Test, PriceTest.From).Map(app, "/v1/price-tests", "price test");
+        new PricePlanEndpoints<PriceTest>(PricePlan.Test, ToTest).Map(app, "/v1/price-tests", "price test");
         app.MapPost("/v1/price-tests/preview", PreviewPriceTest)
             .WithName(nameof(PreviewPriceTest))
             .WithSummary("Proposes the prices and the duration of a price test without starting it.")
@@ -78,7 +78,7 @@ internal static class PriceTestEndpoints
         }
 
         await runs.RequestFreshRunAsync(cancellation);
-        return TypedResults.Created($"/v1/price-tests/{plan.PlanId}", PriceTest.From(plan, plans.Today));
+        return TypedResults.Created($"/v1/price-tests/{plan.PlanId}", ToTest(plan, plans.Today));
     }
 
     private static async Task<Results<Ok<PriceTest>, NotFound>> GetPriceTest(
@@ -89,9 +89,12 @@ internal static class PriceTestEndpoints
             return TypedResults.NotFound();
         }
 
-        var test = PriceTest.From(plan, plans.Today);
+        var test = ToTest(plan, plans.Today);
         var last = new[] { plan.LastDay, (plan.CancelledOn ?? plans.Today).AddDays(-1) }.Min();
         var days = last < plan.FirstDay ? [] : await reader.ReadAsync(test.Plan, last, cancellation);
         return TypedResults.Ok(test with { Result = new PriceTestEvaluator(test.Plan).Evaluate(days, test.State) });
     }
+
+    private static PriceTest ToTest(PricePlan plan, DateOnly today) =>
+        new(plan.PlanId, plan.GetState(today), PricePlan.FromJson<PriceTestPlan>(plan.Details), plan.CreatedBy);
 }

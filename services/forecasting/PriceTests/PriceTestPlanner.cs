@@ -15,7 +15,7 @@ internal sealed class PriceTestPlanner(
         PriceTestRequest sent, PricedProduct product, CancellationToken cancellation)
     {
         var stock = (await stocks.FindAsync(product.ProductId, cancellation))!;
-        var rules = PriceRules.Find(await priceRules.ReadAsync(cancellation), stock.Category);
+        var rules = AllowedPrices.FindRules(await priceRules.ReadAsync(cancellation), stock.Category);
         var (price, first) = (sent.Price ?? product.Price!.Value, sent.FirstDay ?? stock.Today.AddDays(1));
         var (demand, days) = (stock.Projection.Outlook, 7 * (sent.Weeks ?? DefaultWeeks));
         var group = await products.ReadAsync(product.ProductId, product.GroupId, null, stock.Today, cancellation);

@@ -210,20 +210,3 @@ internal sealed record MarketPriceRequest
         Source = Source,
     };
 }
-
-/// <summary>A product's price forecast. Amounts are in minor units of the base currency.</summary>
-/// <param name="ProductId">The product.</param>
-/// <param name="FirstDay">First day of the first week.</param>
-/// <param name="Price">Today's list price, or null if it is unknown.</param>
-/// <param name="Own">
-/// The price that the shop's customers are expected to pay, or null if no price is known.
-/// </param>
-/// <param name="Market">The expected median price of competitors, or null if none was seen before today.</param>
-/// <param name="Competitors">The latest price of each competitor.</param>
-internal sealed record PriceForecastResponse(
-    string ProductId,
-    DateOnly FirstDay,
-    long? Price,
-    PriceForecast? Own,
-    PriceForecast? Market,
-    IReadOnlyList<MarketPrice> Competitors);

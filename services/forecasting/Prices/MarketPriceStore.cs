@@ -76,15 +76,3 @@ internal sealed class MarketPriceStore(NpgsqlDataSource database, Shop shop)
         return await database.QueryAsync<MarketPrice>(Sql, new { productId, currency, from }, cancellation);
     }
 }
-
-/// <summary>A competitor's price for a product on one day, in minor units.</summary>
-internal sealed record MarketPrice
-{
-    /// <summary>The seller's name.</summary>
-    public required string Competitor { get; init; }
-
-    public required DateOnly Day { get; init; }
-
-    /// <summary>The price, in minor units of the base currency.</summary>
-    public required long Price { get; init; }
-}

@@ -58,8 +58,3 @@ internal static class PriceRuleEndpoints
             ? TypedResults.NoContent()
             : TypedResults.NotFound();
 }
-
-/// <summary>All price rules.</summary>
-/// <param name="Shop">The rules of products whose category has none.</param>
-/// <param name="Categories">The rules of categories. A product follows those of its nearest category.</param>
-internal sealed record PriceRulesResponse(PriceRules Shop, IReadOnlyList<PriceRules> Categories);

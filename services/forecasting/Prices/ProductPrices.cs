@@ -85,19 +85,3 @@ internal sealed record ProductPrices
         };
     }
 }
-
-/// <summary>A list price that applies from a future day.</summary>
-internal sealed record PlannedPrice
-{
-    public required string ProductId { get; init; }
-
-    public required DateOnly FirstDay { get; init; }
-
-    /// <summary>The list price, in minor units of the base currency.</summary>
-    public required long Price { get; init; }
-
-    public required DateTimeOffset UpdatedAt { get; init; }
-
-    /// <summary>The person or API key that set the price.</summary>
-    public required string UpdatedBy { get; init; }
-}

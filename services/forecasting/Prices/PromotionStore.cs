@@ -107,38 +107,3 @@ internal sealed class PromotionStore(NpgsqlDataSource database)
         $"promotion:{promotionId}",
         "select * from promotions where promotion_id = @promotionId");
 }
-
-/// <summary>A discount for a range of days.</summary>
-internal sealed record Promotion
-{
-    public required string PromotionId { get; init; }
-
-    public required string Name { get; init; }
-
-    /// <summary>
-    /// The category that the promotion applies to, including subcategories, or null for all categories.
-    /// </summary>
-    public string? Category { get; init; }
-
-    /// <summary>A warning if it names a bundle. Only the response to saving it has one.</summary>
-    public string? Warning { get; init; }
-
-    /// <summary>The products that the promotion applies to, or null for all products.</summary>
-    public string[]? Products { get; init; }
-
-    public required DateOnly FirstDay { get; init; }
-
-    public required DateOnly LastDay { get; init; }
-
-    /// <summary>The discount as a share of the list price, between 0 and 1 (exclusive).</summary>
-    public required double Discount { get; init; }
-
-    public required DateTimeOffset UpdatedAt { get; init; }
-
-    /// <summary>The person or API key that saved the promotion.</summary>
-    public required string UpdatedBy { get; init; }
-
-    public bool Covers(string productId, string? category) =>
-        (Products is null || Products.Contains(productId))
-        && (Category is null || CategoryPath.IsWithin(category, Category));
-}

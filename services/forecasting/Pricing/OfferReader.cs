@@ -105,7 +105,7 @@ internal sealed class OfferReader(
             MarketPrice = (long?)rows.Min(row => row.MarketPrice),
             IsShort = rows.All(row => row.Stock is not null)
                 && rows.Sum(row => row.Stock) < units.Sum() * Math.Min(1, (double)main.LeadTimeDays / Offer.Days),
-            Rules = PriceRules.Find(all, variants[0].Category),
+            Rules = AllowedPrices.FindRules(all, variants[0].Category),
             PlanKind = rows.Max(row => row.PlanKind),
             WasTested = rows.Any(row => row.WasTested),
             Dispersion = main.Dispersion,

@@ -77,8 +77,8 @@ internal static class PriceEndpoints
             known.Price,
             known.Cost,
             forecast?.ExpectedPrice,
-            ElasticityEstimate.From(forecast),
-            [.. ListPriceDay.List(known, paid.Count > 0 ? paid[0].Day : null)],
+            PriceResponses.GetElasticity(forecast),
+            [.. PriceResponses.GetListPrices(known, paid.Count > 0 ? paid[0].Day : null)],
             known.Planned,
             [.. paid.Select(day => new PaidDay(day.Day, day.Units, day.Price))],
             known.Price is { } price ? (long)Math.Round(price / known.TaxFactor) : null));
@@ -136,7 +136,7 @@ internal static class PriceEndpoints
             last,
             GetOutcome(whatIf.Today, product),
             GetOutcome(changed, product is null ? null : product with { Stock = change.Stock ?? product.Stock }),
-            ElasticityEstimate.From(forecast)));
+            PriceResponses.GetElasticity(forecast)));
 
         PlanOutcome GetOutcome(ProductForecast plan, ProductStock? held) => whatIf.GetOutcome(
             plan,

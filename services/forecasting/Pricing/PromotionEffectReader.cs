@@ -91,25 +91,3 @@ internal sealed class PromotionEffectReader(
             Origin.AddDays(index + 1) is var day && day >= promotion.FirstDay && day <= promotion.LastDay);
     }
 }
-
-/// <summary>The expected sales on a promotion's days, with and without it.</summary>
-/// <param name="Products">The number of its products that have a forecast and a list price.</param>
-/// <param name="ProductsOfUnknownEffect">
-/// The number of those whose price changed too rarely for an estimate. Their demand is left unchanged.
-/// </param>
-/// <param name="Days">The number of its days within the coming year. Other days are not included.</param>
-/// <param name="Regular">The sales at list prices.</param>
-/// <param name="Promoted">The sales with the promotion.</param>
-internal sealed record PromotionEffect(
-    int Products, int ProductsOfUnknownEffect, int Days, PromotionSales Regular, PromotionSales Promoted)
-{
-    /// <summary>A warning if the promotion names a bundle, which the estimate leaves out.</summary>
-    public string? Warning { get; init; }
-}
-
-/// <summary>The expected sales if there is enough stock.</summary>
-/// <param name="Units">The number of units.</param>
-/// <param name="Revenue">The revenue, in minor units of the base currency.</param>
-/// <param name="Margin">The margin, in minor units of the base currency. It is null if any cost is unknown.</param>
-/// <param name="NetRevenue">The revenue without tax, in minor units.</param>
-internal sealed record PromotionSales(double Units, long Revenue, long? Margin, long NetRevenue);

@@ -80,7 +80,7 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
         PlanSales At(double bound, double deviations) =>
             GetSales(plan, stock, FactorAt(bound, total.Expected, Math.Sign(deviations), deviations * priceError));
 
-        return PlanOutcome.From(
+        return ToOutcome(
             GetSales(plan, stock, 1),
             [At(total.Low80, -Z80), At(total.High80, Z80)],
             [At(total.Low95, -Z95), At(total.High95, Z95)],
@@ -123,4 +123,37 @@ internal sealed class WhatIf(ProductForecast forecast, ProductPrices prices, Ord
     }
 
     private static long? Rounded(double? amount) => amount is { } known ? (long)Math.Round(known) : null;
+
+    /// <summary>
+    /// Creates the outcome from the sales at the expected demand and at the bounds of its two intervals.
+    /// </summary>
+    private static PlanOutcome ToOutcome(
+        PlanSales mean, PlanSales[] ends80, PlanSales[] ends95, double reorderPoint, int? order)
+    {
+        // When selling below cost, the highest demand gives the lowest margin.
+        PlanSales[] inner = [mean, .. ends80];
+        PlanSales[] outer = [.. inner, .. ends95];
+        return new PlanOutcome(
+            mean.Units,
+            inner.Min(one => one.Units),
+            inner.Max(one => one.Units),
+            outer.Min(one => one.Units),
+            outer.Max(one => one.Units),
+            mean.Lost,
+            mean.Revenue,
+            inner.Min(one => one.Revenue),
+            inner.Max(one => one.Revenue),
+            outer.Min(one => one.Revenue),
+            outer.Max(one => one.Revenue),
+            mean.Margin,
+            inner.Min(one => one.Margin),
+            inner.Max(one => one.Margin),
+            outer.Min(one => one.Margin),
+            outer.Max(one => one.Margin),
+            reorderPoint,
+            order)
+        {
+            NetRevenue = mean.NetRevenue,
+        };
+    }
 }

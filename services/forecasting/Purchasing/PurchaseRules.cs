@@ -55,7 +55,7 @@ internal static class PurchaseRules
         {
             Quantity = quantity,
             UnitPrice = price,
-            UnitCost = price == line.UnitPrice ? line.UnitCost : order.Rate.ToBase(price),
+            UnitCost = price == line.UnitPrice ? line.UnitCost : ExchangeRate.Of(order).ToBase(price),
             ArticleNumber = SupplyTerms.Replace(line.ArticleNumber, sent.ArticleNumber),
             ExpectedOn = sent.ExpectedOn ?? line.ExpectedOn,
             Cancelled = line.Cancelled || (sent.Cancel && line.ReceivedQuantity < quantity),

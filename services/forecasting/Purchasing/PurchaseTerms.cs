@@ -34,8 +34,8 @@ internal sealed record PurchaseTerms
             ProductId = ProductId,
             Name = Name,
             ArticleNumber = isUsual ? ArticleNumber : null,
-            UnitPrice = price ?? order.Rate.FromBase(UnitCost),
-            UnitCost = order.Rate.ToBase(price) ?? UnitCost,
+            UnitPrice = price ?? ExchangeRate.Of(order).FromBase(UnitCost),
+            UnitCost = ExchangeRate.Of(order).ToBase(price) ?? UnitCost,
         };
     }
 

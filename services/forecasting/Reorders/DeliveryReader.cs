@@ -81,13 +81,3 @@ internal static class DeliveryReader
         public required long Units { get; set; }
     }
 }
-
-/// <summary>The part of a purchase order that has not arrived.</summary>
-/// <param name="OrderId">The ID of the purchase order.</param>
-/// <param name="ExpectedOn">The agreed day of delivery.</param>
-/// <param name="Units">The number of units.</param>
-/// <param name="Late">Whether that day has passed. The units are then expected tomorrow.</param>
-internal sealed record OpenDelivery(Guid OrderId, DateOnly ExpectedOn, int Units, bool Late)
-{
-    public int GetDay(DateOnly today) => Late ? 1 : ExpectedOn.DayNumber - today.DayNumber;
-}

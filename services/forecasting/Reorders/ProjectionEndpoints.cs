@@ -105,7 +105,7 @@ internal static class ProjectionEndpoints
             OrderUpTo = review.Order.Levels.OrderUpTo,
             GrossDemand = Round(demand),
             NetDemand = Round(demand * (1 - projection.Returns.Share)),
-            Returns = product.Returns is { } returns ? ProductReturns.From(returns) : null,
+            Returns = product.Returns is { } returns ? Summarize(returns) : null,
         };
 
         ProjectedOrder ToOrder(PlannedOrder order) =>
@@ -113,77 +113,18 @@ internal static class ProjectionEndpoints
     }
 
     private static double Round(double units) => Math.Round(units, 2);
-}
 
-/// <summary>A product's expected stock from today.</summary>
-/// <param name="ProductId">The product.</param>
-/// <param name="State">The stock health: out_of_stock, low, overstock, unsold or healthy.</param>
-/// <param name="Stock">The units on hand.</param>
-/// <param name="BackOrders">The units owed to customers.</param>
-/// <param name="LeadTimeDays">The number of days from an order to its arrival.</param>
-/// <param name="RunsOutOn">The first day on which demand finds no stock, or null if it lasts for over a year.</param>
-/// <param name="OrderBy">
-/// The last day on which an order arrives before that. It can be past, and is null if no order is needed or possible.
-/// </param>
-/// <param name="UnitsLost">The units of demand that are lost before an order of today could arrive.</param>
-/// <param name="Deliveries">The open orders that count, the earliest first.</param>
-/// <param name="PlannedOrders">The orders that Ecom expects to propose on the requested days.</param>
-/// <param name="Days">The requested days.</param>
-internal sealed record ProjectedStock(
-    string ProductId,
-    string State,
-    int Stock,
-    int BackOrders,
-    int LeadTimeDays,
-    DateOnly? RunsOutOn,
-    DateOnly? OrderBy,
-    double UnitsLost,
-    IReadOnlyList<OpenDelivery> Deliveries,
-    IReadOnlyList<ProjectedOrder> PlannedOrders,
-    IReadOnlyList<ProjectedDay> Days)
-{
-    /// <summary>False in a markdown, after a one-time purchase, or if the sale ends before an order arrives.</summary>
-    public bool CanOrder { get; init; }
+    private static ProductReturns Summarize(ReturnEstimate estimate) => new(
+        Math.Round(estimate.Rate, 3),
+        Math.Round(estimate.DelayDays, 1),
+        Math.Round(estimate.ResaleShare, 3),
+        estimate.Sold,
+        estimate.Returned,
+        estimate.Assumed,
+        estimate.Excess > 0 ? Explain(estimate) : null);
 
-    /// <summary>The units at which an order is due today, allowing for returns and the supplier's calendar.</summary>
-    public double ReorderPoint { get; init; }
-
-    /// <summary>The stock level, in units, that such an order restores.</summary>
-    public double OrderUpTo { get; init; }
-
-    /// <summary>The demand of the requested days, in units.</summary>
-    public double GrossDemand { get; init; }
-
-    /// <summary>That demand less the units of it that come back and can be sold again.</summary>
-    public double NetDemand { get; init; }
-
-    /// <summary>The product's returns, or null if none are expected.</summary>
-    public ProductReturns? Returns { get; init; }
-}
-
-/// <summary>An order that is due today or is expected to become due.</summary>
-/// <param name="OrderOn">The day on which it is proposed.</param>
-/// <param name="ArrivesOn">The day of its delivery.</param>
-/// <param name="Quantity">The number of units.</param>
-internal sealed record ProjectedOrder(DateOnly OrderOn, DateOnly ArrivesOn, int Quantity);
-
-/// <summary>The expected stock on one day.</summary>
-/// <param name="Day">The day.</param>
-/// <param name="Demand">The expected demand, in units.</param>
-/// <param name="Arriving">The units that open orders deliver.</param>
-/// <param name="Stock">The units at the end of the day without new orders. Back-orders make it negative.</param>
-/// <param name="UnitsLost">The units of demand that find no stock without new orders.</param>
-/// <param name="PlannedStock">The units at the end of the day if all planned orders are placed.</param>
-/// <param name="LastYearStock">The units 364 days earlier, or null if they are unknown.</param>
-internal sealed record ProjectedDay(
-    DateOnly Day,
-    double Demand,
-    long Arriving,
-    double Stock,
-    double UnitsLost,
-    double PlannedStock,
-    int? LastYearStock)
-{
-    /// <summary>The resaleable units that customers send back, without new orders.</summary>
-    public double Returning { get; init; }
+    private static string Explain(ReturnEstimate estimate) =>
+        $"Refunds name {estimate.Excess} more {(estimate.Excess == 1 ? "unit" : "units")} than were sold, so "
+            + (estimate.Rate > 0 ? "only the sold ones count. " : "the plan counts on no returns. ")
+            + "Look for missing orders, and for refunds that were sent twice.";
 }

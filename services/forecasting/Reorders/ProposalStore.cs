@@ -76,7 +76,7 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
     /// <summary>Returns a page of proposals, by default newest first.</summary>
     public async Task<IReadOnlyList<ReorderProposal>> ReadAsync(
         StockFilter filter, int skip, int count, CancellationToken cancellation) =>
-        await database.QueryAsync<ReorderProposal>(
+        (await database.QueryAsync<ReorderProposal>(
             $"""
             with {Proposals}
             select * from proposals where {StockFilter.Matches}
@@ -84,15 +84,16 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
             offset @skip limit @count
             """,
             new { filter.State, filter.Supplier, filter.Search, skip, count },
-            cancellation);
+            cancellation)).ConvertAll(Explain);
 
     public Task<long> CountAsync(StockFilter filter, CancellationToken cancellation) =>
         database.ExecuteScalarAsync<long>(
             $"with {Proposals} select count(*) from proposals where {StockFilter.Matches}", filter, cancellation);
 
     /// <returns>Null if the proposal does not exist.</returns>
-    public Task<ReorderProposal?> FindAsync(Guid proposalId, CancellationToken cancellation) =>
-        database.QuerySingleOrDefaultAsync<ReorderProposal>(Read, new { ids = new[] { proposalId } }, cancellation);
+    public async Task<ReorderProposal?> FindAsync(Guid proposalId, CancellationToken cancellation) =>
+        (await database.QueryAsync<ReorderProposal>(Read, new { ids = new[] { proposalId } }, cancellation))
+            .Select(Explain).SingleOrDefault();
 
     /// <summary>Accepts an open proposal. Accepting it again changes its quantity or expected day.</summary>
     /// <returns>The current proposal, or null if it does not exist.</returns>
@@ -118,7 +119,7 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
         var before = await connection.QueryAsync<ReorderProposal>(Read, key, cancellation);
         if (before.Count(proposal => proposal.State == "open") < orders.Count)
         {
-            return (false, before);
+            return (false, before.ConvertAll(Explain));
         }
 
         foreach (var order in orders)
@@ -129,7 +130,7 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
         await purchases.GroupLinesAsync(connection, key.ids, sent.DeliveryAddress, sent.Note, cancellation);
         var after = await connection.QueryAsync<ReorderProposal>(Read, key, cancellation);
         await transaction.CommitAsync(cancellation);
-        return (true, after);
+        return (true, after.ConvertAll(Explain));
     }
 
     /// <summary>Dismisses an open proposal. Dismissing it again changes nothing.</summary>
@@ -147,6 +148,8 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
         await row.ChangeAsync(database, Sql, new { proposalId, by, now = clock.GetUtcNow() }, cancellation);
         return await FindAsync(proposalId, cancellation);
     }
+
+    private static ReorderProposal Explain(ReorderProposal row) => row with { Reason = ReorderReason.Describe(row) };
 
     private object GetArguments(AcceptedProposal order, string by) => new
     {

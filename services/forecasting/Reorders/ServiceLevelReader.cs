@@ -29,17 +29,9 @@ internal sealed class ServiceLevelReader(
 
         var (deliveries, achieved) = await database.QuerySingleOrDefaultAsync<(int, double?)>(
             Sql, new { since = clock.GetUtcNow().AddDays(-26 * 7) }, cancellation);
-        return new(options.Value.ServiceLevel, achieved, deliveries, await estimates.FindServiceAsync(cancellation));
+        ServiceCalibration? replay = await estimates.FindServiceAsync(cancellation) is { } found
+            ? new(found.Deliveries, found.Uncalibrated, found.Calibrated, found.SafetyFactor, found.NextPointStock)
+            : null;
+        return new(options.Value.ServiceLevel, achieved, deliveries, replay);
     }
 }
-
-/// <summary>The shop's service level: the share of deliveries that arrive before the stock runs out.</summary>
-/// <param name="Requested">The level for products without one of their own.</param>
-/// <param name="Achieved">The level of the deliveries received in the last 26 weeks, or null without any.</param>
-/// <param name="Deliveries">The number of those deliveries. Each product of an order counts once.</param>
-/// <param name="Replay">
-/// The replay of those weeks at the default terms, which calibrates the safety stock. It is null if it had fewer than
-/// 100 deliveries.
-/// </param>
-internal sealed record ServiceLevelReport(
-    double Requested, double? Achieved, int Deliveries, ServiceCalibration? Replay);

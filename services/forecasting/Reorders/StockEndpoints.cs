@@ -56,17 +56,3 @@ internal static class StockEndpoints
         });
     }
 }
-
-/// <summary>The stock of one product.</summary>
-/// <param name="ProductId">The product.</param>
-/// <param name="Name">The product name.</param>
-/// <param name="Stock">Units on hand; null if the shop never reported it.</param>
-/// <param name="Days">The stock on recent days, oldest first.</param>
-internal sealed record StockResponse(string ProductId, string Name, int? Stock, IReadOnlyList<StockDay> Days)
-{
-    /// <summary>The units that each location last reported. Later sales reduce only the total.</summary>
-    public required IReadOnlyDictionary<string, int> StockByLocation { get; init; }
-
-    /// <summary>The bundles that take its stock, or its parts if it is a bundle.</summary>
-    public required IReadOnlyList<BundlePart> Bundles { get; init; }
-}

@@ -284,17 +284,3 @@ internal sealed record StockOut
     /// <summary>The day on which there was stock again; null if there is none yet.</summary>
     public DateOnly? Back { get; init; }
 }
-
-/// <summary>The stock of one product on one day.</summary>
-internal sealed record StockDay
-{
-    public required DateOnly Day { get; init; }
-
-    /// <summary>
-    /// The units at the end of the day: the last reported stock with later receipts and sales. It is null if unknown.
-    /// </summary>
-    public int? Stock { get; init; }
-
-    /// <summary>Units sold on that day.</summary>
-    public required int Sold { get; init; }
-}

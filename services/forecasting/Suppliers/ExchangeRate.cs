@@ -18,6 +18,9 @@ internal sealed record ExchangeRate(string Currency, decimal MinorRate)
         return shop.FindMinorRate(currency, at) is { } rate ? new(currency, rate) : null;
     }
 
+    /// <summary>Returns the rate of the day on which an order was placed.</summary>
+    public static ExchangeRate Of(Purchase order) => new(order.Currency, order.MinorRate);
+
     /// <summary>Returns all rates at a time, including that of the base currency.</summary>
     public static (string[] Currencies, decimal[] Rates) ToArrays(Shop shop, DateTimeOffset at)
     {

@@ -48,8 +48,3 @@ internal static class SupplierCalendar
         }
     }
 }
-
-/// <summary>Days on which a supplier neither takes orders nor works on them.</summary>
-/// <param name="FirstDay">The first closed day.</param>
-/// <param name="LastDay">The last closed day.</param>
-internal sealed record ClosedPeriod(DateOnly FirstDay, DateOnly LastDay);

@@ -56,7 +56,7 @@ internal static class SupplyEndpoints
         SupplyStore supplies,
         IOptions<ForecastingOptions> options,
         CancellationToken cancellation) =>
-        TypedResults.Ok(SupplyResponse.From(
+        TypedResults.Ok(Describe(
             productId, await supplies.FindAsync(productId, cancellation), options.Value));
 
     private static async Task<Results<Ok<SupplyResponse>, ValidationProblem>> PutSupply(
@@ -103,57 +103,11 @@ internal static class SupplyEndpoints
 
         await supplies.SaveAsync(supply, cancellation);
         await runs.RequestFreshRunAsync(cancellation);
-        return TypedResults.Ok(SupplyResponse.From(
+        return TypedResults.Ok(Describe(
             productId, await supplies.FindAsync(productId, cancellation), options.Value));
     }
-}
 
-/// <summary>A product's effective supply terms. Costs are in minor units of the base currency.</summary>
-/// <param name="ProductId">The product's id.</param>
-/// <param name="Supplier">The supplier's id.</param>
-/// <param name="LeadTimeDays">The number of days from an order to its arrival.</param>
-/// <param name="CoverDays">The days of demand that an order covers beyond the reorder point.</param>
-/// <param name="ServiceLevel">
-/// The target probability, from 0 to 1, that the stock lasts until the next delivery.
-/// </param>
-/// <param name="MinimumQuantity">The minimum number of units in an order.</param>
-/// <param name="PackSize">The number of units in a pack. Orders are multiples of it.</param>
-/// <param name="UpdatedAt">The time of the last change. Null if the product has no terms of its own.</param>
-/// <param name="UpdatedBy">The client that made the last change.</param>
-/// <param name="LeadTimeDeviation">The standard deviation of the lead time, in days.</param>
-/// <param name="UnitCost">The cost of one unit, in minor units of the base currency.</param>
-/// <param name="Policy">order_up_to, fixed_quantity, base_stock or once.</param>
-/// <param name="OrderQuantity">The units in each order under the policy fixed_quantity.</param>
-/// <param name="LastDay">The last day of sale under the policy once.</param>
-/// <param name="ShortageCost">The cost of each unit of unmet demand, in minor units of the base currency.</param>
-/// <param name="HoldingCost">The cost of each unit left over, in minor units of the base currency.</param>
-/// <param name="OrderCost">The fixed cost of placing an order, in minor units of the base currency.</param>
-/// <param name="ArticleNumber">The supplier's number for the product.</param>
-/// <param name="SupplierPrice">The supplier's price of one unit, in minor units of its currency.</param>
-/// <param name="SupplierCurrency">The ISO 4217 code of that price.</param>
-internal sealed record SupplyResponse(
-    string ProductId,
-    string? Supplier,
-    int LeadTimeDays,
-    int CoverDays,
-    double ServiceLevel,
-    int MinimumQuantity,
-    int PackSize,
-    DateTimeOffset? UpdatedAt,
-    string? UpdatedBy,
-    double LeadTimeDeviation,
-    long? UnitCost,
-    string Policy,
-    int? OrderQuantity,
-    DateOnly? LastDay,
-    long? ShortageCost,
-    long? HoldingCost,
-    long? OrderCost,
-    string? ArticleNumber,
-    long? SupplierPrice,
-    string? SupplierCurrency)
-{
-    public static SupplyResponse From(string productId, ProductSupply? supply, ForecastingOptions options) => new(
+    private static SupplyResponse Describe(string productId, ProductSupply? supply, ForecastingOptions options) => new(
         productId,
         supply?.Supplier,
         supply?.LeadTimeDays ?? options.LeadTimeDays,

@@ -80,13 +80,3 @@ internal sealed class GroupReader(NpgsqlDataSource database, TimeProvider clock)
         double? GroupShare,
         double? YearUnits);
 }
-
-/// <summary>The demand and stock of a group.</summary>
-/// <param name="Group">The group's id.</param>
-/// <param name="Name">The group's name.</param>
-/// <param name="Variants">The number of variants on sale.</param>
-/// <param name="SoldOut">The number of those without stock.</param>
-/// <param name="Stock">The units in stock, or null if that is unknown.</param>
-/// <param name="Next28Days">The units expected in the next 28 days, or null without a forecast.</param>
-internal sealed record GroupTotal(
-    string Group, string Name, int Variants, int SoldOut, long? Stock, double? Next28Days);

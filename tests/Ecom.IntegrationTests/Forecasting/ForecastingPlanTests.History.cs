@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;

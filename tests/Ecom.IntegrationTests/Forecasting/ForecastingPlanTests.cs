@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.BuyingPlans;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Outlooks;

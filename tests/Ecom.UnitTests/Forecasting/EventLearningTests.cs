@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Events;
 
 namespace Ecom.UnitTests.Forecasting;

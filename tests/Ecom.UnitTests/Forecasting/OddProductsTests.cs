@@ -1,5 +1,6 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Pricing;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Backtests;
 using Ecom.Forecasting.Demand;

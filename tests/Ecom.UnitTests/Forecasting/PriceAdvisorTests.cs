@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Pricing;
 

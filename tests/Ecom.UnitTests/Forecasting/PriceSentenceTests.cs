@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using CsCheck;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Pricing;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Markdowns;
 using Ecom.Forecasting.PriceTests;
 using Ecom.Forecasting.Pricing;
@@ -90,7 +91,7 @@ public sealed class PriceSentenceTests
                 Claims(text, "is assumed", one is { Elasticity: -2, ElasticitySource: "assumed" });
             }
 
-            var (summary, total) = (MarkdownPlanner.Explain(all), ClearanceOutcome.Sum(all, one => one.WithMarkdown));
+            var (summary, total) = (MarkdownPlanner.Explain(all), ClearanceOutcomes.Sum(all, one => one.WithMarkdown));
             Assert.Equal((decimal)Math.Round(total.Leftover), Read(summary, "leftover is #") ?? 0);
             Claims(summary, "falls for", Read(summary, "falls for #") == all.Count(one => one.Steps.Count > 0));
             Claims(summary, "leaves stock", total.Leftover > 0.5);

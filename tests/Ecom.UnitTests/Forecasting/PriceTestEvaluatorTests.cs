@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Pricing;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.PriceTests;
 using MathNet.Numerics.Distributions;
 using Xunit.Abstractions;

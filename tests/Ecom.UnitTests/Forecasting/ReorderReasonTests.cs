@@ -1,4 +1,5 @@
-using Ecom.Forecasting.Reorders;
+using Ecom.Api.Forecasting;
+using static Ecom.Forecasting.Reorders.ReorderReason;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -38,10 +39,10 @@ public sealed class ReorderReasonTests
         Assert.Equal(
             "12 in stock and 20 on order; 31 expected to sell in the 8 days until the next delivery, and 14 kept "
                 + "as safety stock. 60 more last until 12 January.",
-            _due.Reason);
+            Describe(_due));
         Assert.Equal(
             "None in stock; 1 expected to sell in the day until the next delivery. 1 more lasts until 3 March 2028.",
-            (_due with
+            Describe(_due with
             {
                 Stock = 0,
                 UnderWay = 0,
@@ -50,18 +51,18 @@ public sealed class ReorderReasonTests
                 DaysToLast = 1,
                 Quantity = 1,
                 LastsUntil = new DateOnly(2028, 3, 3),
-            }).Reason);
+            }));
         Assert.EndsWith(
             "until 12 January. 15 ordered units are late.",
-            (_due with { Late = 15 }).Reason,
+            Describe(_due with { Late = 15 }),
             StringComparison.Ordinal);
         Assert.EndsWith(
             "60 more last until 12 January; 55 would do, but the supplier sells no fewer.",
-            (_due with { Needed = 55 }).Reason,
+            Describe(_due with { Needed = 55 }),
             StringComparison.Ordinal);
         Assert.EndsWith(
             "31 expected to sell until the next delivery, and 14 kept as safety stock.",
-            (_due with { DaysToLast = null, LastsUntil = null }).Reason,
+            Describe(_due with { DaysToLast = null, LastsUntil = null }),
             StringComparison.Ordinal);
     }
 
@@ -72,10 +73,10 @@ public sealed class ReorderReasonTests
         const string Text = "12 in stock and 20 on order; 77 expected to sell until 6 January, the last day of sale, "
             + "and 14 kept as safety stock.";
 
-        Assert.Equal(Text, once.Reason);
+        Assert.Equal(Text, Describe(once));
         Assert.Equal(
             $"{Text} Stock is short from 29 December; the last day to order is 22 December.",
-            (once with { RunsOutOn = new DateOnly(2026, 12, 29), OrderBy = new DateOnly(2026, 12, 22) }).Reason);
+            Describe(once with { RunsOutOn = new DateOnly(2026, 12, 29), OrderBy = new DateOnly(2026, 12, 22) }));
     }
 
     [Fact]
@@ -83,10 +84,10 @@ public sealed class ReorderReasonTests
     {
         Assert.Equal(
             "No longer due: 90 in stock (12 before) and 20 on order; an order is due when 45 are left.",
-            _withdrawn.Reason);
+            Describe(_withdrawn));
         Assert.Equal(
             "No longer due: 12 in stock and none on order (20 before); an order is due when 1 is left (45 before).",
-            (_withdrawn with { WithdrawnStock = 12, WithdrawnUnderWay = 0, WithdrawnDueAt = 1 }).Reason);
+            Describe(_withdrawn with { WithdrawnStock = 12, WithdrawnUnderWay = 0, WithdrawnDueAt = 1 }));
         Assert.Equal(
             [
                 "No longer due: it is no longer sold.",
@@ -102,6 +103,6 @@ public sealed class ReorderReasonTests
                 _withdrawn with { WithdrawnDueAt = null },
                 _withdrawn with { WithdrawnStock = 5 },
                 _withdrawn with { WithdrawnOnSale = null },
-            }.Select(proposal => proposal.Reason));
+            }.Select(Describe));
     }
 }

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;

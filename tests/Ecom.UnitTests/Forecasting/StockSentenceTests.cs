@@ -2,10 +2,11 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Ecom.Algorithms.Inventory;
+using Ecom.Api.Forecasting;
+using Ecom.Console.Products;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Sales;
-using ShownStock = Ecom.Console.Products.ProjectedStock;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -42,8 +43,7 @@ public sealed class StockSentenceTests
     {
         var (stock, lost) = (review.Product.Projection, review.Path.Lost);
         var sent = ProjectionEndpoints.Describe(review.Product, [new StockDay { Day = _today, Sold = 0 }]);
-        var shown = JsonSerializer.SerializeToElement(sent).Deserialize<ShownStock>()!;
-        _text = $"{sent.ProductId}: {string.Join(' ', shown.Describe(_today))}";
+        _text = $"{sent.ProductId}: {string.Join(' ', sent.Describe(_today))}";
 
         Check("No shortage", _ => lost.Sum() < 1 && sent.BackOrders == 0 && sent.UnitsLost == 0);
         Check("not reordered", _ => review.Order.Needed <= sent.BackOrders && sent.OrderBy is null);
@@ -58,7 +58,7 @@ public sealed class StockSentenceTests
         var (stock, arrival) = (review.Product.Projection, review.Order.ArrivalDay);
         var proposal = review.ToProposal(default, new DateTimeOffset(_today, default, default));
         var supplied = stock.WithOrder(proposal.Quantity).Project(stock.Outlook.Units.Length);
-        _text = $"{proposal.ProductId}: {proposal.Reason}";
+        _text = $"{proposal.ProductId}: {ReorderReason.Describe(proposal)}";
 
         Check($"{Number} expected to sell in the {Number} days", said => IsDemand(said[0], said[1]));
         Check($"{Number} expected to sell until {Date}", said => IsDemand(said[0], said[1] + 1));

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Suppliers;
 
 namespace Ecom.UnitTests.Forecasting;

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;

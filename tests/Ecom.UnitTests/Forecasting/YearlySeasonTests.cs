@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Prices;
 

@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Pricing;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Prices.History;
 using Ecom.Forecasting.Pricing;

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Forecasts;

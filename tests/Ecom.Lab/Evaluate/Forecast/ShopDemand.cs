@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
@@ -6,7 +7,7 @@ using Ecom.Forecasting.Prices.History;
 using Ecom.Import.Tables;
 using Ecom.Simulator;
 using Ecom.Simulator.Fashion;
-using Promotion = Ecom.Forecasting.Prices.Promotion;
+using Promotion = Ecom.Api.Forecasting.Promotion;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Prices.History;

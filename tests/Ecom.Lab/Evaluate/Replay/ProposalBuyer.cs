@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Inventory;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Returns;

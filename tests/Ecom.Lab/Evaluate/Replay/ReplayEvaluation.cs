@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Inventory;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Lab.Evaluate.Forecast;
 

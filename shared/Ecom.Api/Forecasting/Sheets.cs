@@ -1,4 +1,4 @@
-namespace Ecom.Forecasting.Sheets;
+namespace Ecom.Api.Forecasting;
 
 /// <summary>The result of importing a file.</summary>
 /// <param name="Lines">The number of non-empty lines below the header.</param>
@@ -11,7 +11,7 @@ namespace Ecom.Forecasting.Sheets;
 /// <param name="Columns">The heading from which each column was read.</param>
 /// <param name="IgnoredColumns">The headings of the columns that were not read.</param>
 /// <param name="Warnings">What was accepted or skipped, but may be a mistake.</param>
-internal sealed record FileResponse(
+public sealed record FileResponse(
     int Lines,
     int Taken,
     string Encoding,
@@ -27,4 +27,4 @@ internal sealed record FileResponse(
 /// <param name="Line">The line number in the file.</param>
 /// <param name="Field">The name of the column.</param>
 /// <param name="Reason">Why the line was rejected. It begins with the sheet's name if several were read.</param>
-internal sealed record RejectedLine(int Line, string Field, string Reason);
+public sealed record RejectedLine(int Line, string Field, string Reason);

@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 
-namespace Ecom.Forecasting.Reorders;
+namespace Ecom.Api.Forecasting;
 
 /// <summary>A proposal to order stock, with the data that it is based on.</summary>
-internal sealed record ReorderProposal
+public sealed record ReorderProposal
 {
     public required Guid ProposalId { get; init; }
 
@@ -42,7 +42,7 @@ internal sealed record ReorderProposal
     public int? Needed { get; init; }
 
     /// <summary>An explanation of the quantity, or of why the proposal was withdrawn.</summary>
-    public string Reason => ReorderReason.Describe(this);
+    public string Reason { get; init; } = "";
 
     /// <summary>The units in stock when the proposal was last revised.</summary>
     public required int Stock { get; init; }
@@ -152,3 +152,68 @@ internal sealed record ReorderProposal
     [JsonIgnore]
     public bool? WithdrawnOnSale { get; init; }
 }
+
+/// <summary>The totals of one supplier's open proposals. Amounts are in minor units of the base currency.</summary>
+public sealed record SupplierTotal
+{
+    /// <summary>The supplier ID, or null for products without a supplier.</summary>
+    public string? Supplier { get; init; }
+
+    /// <summary>The supplier's display name.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The number of open proposals.</summary>
+    public required int Proposals { get; init; }
+
+    /// <summary>The total number of units proposed.</summary>
+    public required long Units { get; init; }
+
+    /// <summary>The total cost of the goods whose unit cost is known.</summary>
+    public required long Value { get; init; }
+
+    /// <summary>The number of proposals excluded from the value because their unit cost is unknown.</summary>
+    public required int ProposalsWithoutCost { get; init; }
+
+    /// <summary>The sum of the known fixed order costs, with one order per proposal.</summary>
+    public required long OrderCosts { get; init; }
+
+    /// <summary>The sum of the proposals' revenue at risk, in minor units of the base currency.</summary>
+    public long RevenueAtRisk { get; init; }
+
+    /// <summary>The revenue at risk without tax, in minor units.</summary>
+    public long NetRevenueAtRisk { get; init; }
+
+    /// <summary>The supplier's currency, or null if the shop has no exchange rate for it.</summary>
+    public string? Currency { get; init; }
+
+    /// <summary>The value of the goods, in minor units of the supplier's currency.</summary>
+    public long OrderValue { get; init; }
+
+    /// <summary>The minimum order value, in minor units of the supplier's currency.</summary>
+    public long? MinimumOrderValue { get; init; }
+
+    /// <summary>The amount missing from the minimum, in minor units of the supplier's currency.</summary>
+    public long Shortfall => Math.Max(0, (MinimumOrderValue ?? 0) - OrderValue);
+}
+
+/// <summary>The shop's service level: the share of deliveries that arrive before the stock runs out.</summary>
+/// <param name="Requested">The level for products without one of their own.</param>
+/// <param name="Achieved">The level of the deliveries received in the last 26 weeks, or null without any.</param>
+/// <param name="Deliveries">The number of those deliveries. Each product of an order counts once.</param>
+/// <param name="Replay">
+/// The replay of those weeks at the default terms, which calibrates the safety stock. It is null if it had fewer than
+/// 100 deliveries.
+/// </param>
+public sealed record ServiceLevelReport(
+    double Requested, double? Achieved, int Deliveries, ServiceCalibration? Replay);
+
+/// <summary>The result of replaying a shop's past. A level is the share of deliveries without a stock-out.</summary>
+/// <param name="Deliveries">The number of deliveries in the replay.</param>
+/// <param name="Uncalibrated">The level with a safety factor of 1.</param>
+/// <param name="Calibrated">The level with the chosen factor.</param>
+/// <param name="SafetyFactor">The factor, from 1 to 2, on the normal quantile of each product's service level.</param>
+/// <param name="NextPointStock">
+/// The share of further stock that one more percentage point takes, or null if the replay did not reach it.
+/// </param>
+public sealed record ServiceCalibration(
+    int Deliveries, double Uncalibrated, double Calibrated, double SafetyFactor, double? NextPointStock);

@@ -1,4 +1,4 @@
-namespace Ecom.Forecasting.BuyingPlans;
+namespace Ecom.Api.Forecasting;
 
 /// <summary>The purchases of the current month and the eleven after it.</summary>
 /// <param name="Currency">The base currency, in whose minor units all amounts are.</param>
@@ -7,7 +7,7 @@ namespace Ecom.Forecasting.BuyingPlans;
 /// <param name="Suppliers">The figures of each supplier, highest value first.</param>
 /// <param name="ProductsWithoutCost">The number of products to buy that are missing from the values.</param>
 /// <param name="ProductsWithoutStock">The number of products that are left out because their stock is unknown.</param>
-internal sealed record BuyingPlan(
+public sealed record BuyingPlan(
     string Currency,
     BuyingFigures Total,
     IReadOnlyList<BuyingFigures> Months,
@@ -19,7 +19,7 @@ internal sealed record BuyingPlan(
 }
 
 /// <summary>The purchases from one supplier, or of the products without one.</summary>
-internal sealed record SupplierBuyingPlan(
+public sealed record SupplierBuyingPlan(
     string? Supplier, string? Name, BuyingFigures Total, IReadOnlyList<BuyingFigures> Months);
 
 /// <summary>The purchases of one product from one supplier.</summary>
@@ -33,7 +33,7 @@ internal sealed record SupplierBuyingPlan(
 /// The last day on which that order arrives before the stock runs out. It leaves no safety stock, and can be past.
 /// </param>
 /// <param name="Total">The figures of the period.</param>
-internal sealed record ProductBuyingPlan(
+public sealed record ProductBuyingPlan(
     string ProductId,
     string? Name,
     string? Supplier,
@@ -44,7 +44,7 @@ internal sealed record ProductBuyingPlan(
     BuyingFigures Total);
 
 /// <summary>Purchases and sales of a period. Amounts are in minor units of the base currency.</summary>
-internal sealed record BuyingFigures
+public sealed record BuyingFigures
 {
     /// <summary>The month, such as 2030-03, or null for all twelve.</summary>
     public string? Month { get; init; }

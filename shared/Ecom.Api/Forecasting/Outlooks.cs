@@ -1,4 +1,4 @@
-namespace Ecom.Forecasting.Outlooks;
+namespace Ecom.Api.Forecasting;
 
 /// <summary>The sales and expected demand of a product, a group, a category or the shop.</summary>
 /// <param name="Origin">The last day of known sales. The forecast starts on the next day.</param>
@@ -6,7 +6,7 @@ namespace Ecom.Forecasting.Outlooks;
 /// <param name="ProductsWithoutPrice">The number of those that the expected revenue excludes.</param>
 /// <param name="Year">The total of the 52 weeks after the origin.</param>
 /// <param name="Periods">The days, weeks or months, earliest first.</param>
-internal sealed record OutlookResponse(
+public sealed record OutlookResponse(
     DateOnly Origin, int Products, int ProductsWithoutPrice, OutlookPeriod Year, IReadOnlyList<OutlookPeriod> Periods);
 
 /// <summary>The sales and forecast of a period. One that has begun has both, which add up to its total.</summary>
@@ -28,7 +28,7 @@ internal sealed record OutlookResponse(
 /// <param name="NetRevenue">The expected revenue without tax, in minor units.</param>
 /// <param name="SoldNetRevenue">The net sales of the days up to the origin, before refunds, in minor units.</param>
 /// <param name="LastYearNetRevenue">The net sales a year earlier, before refunds, in minor units.</param>
-internal sealed record OutlookPeriod(
+public sealed record OutlookPeriod(
     DateOnly FirstDay,
     DateOnly LastDay,
     double? Expected,
@@ -50,10 +50,59 @@ internal sealed record OutlookPeriod(
 /// <param name="Name">The product's name.</param>
 /// <param name="Category">The product's category.</param>
 /// <param name="Periods">The weeks or months, earliest first.</param>
-internal sealed record ProductPeriods(
+public sealed record ProductPeriods(
     string ProductId, string? Name, string? Category, IReadOnlyList<PeriodUnits> Periods);
 
 /// <summary>The expected demand of a week or month.</summary>
 /// <param name="FirstDay">The first day.</param>
 /// <param name="Expected">The expected units on its days after the last known sales.</param>
-internal sealed record PeriodUnits(DateOnly FirstDay, double Expected);
+public sealed record PeriodUnits(DateOnly FirstDay, double Expected);
+
+/// <summary>The combined expected demand of a group of products.</summary>
+/// <param name="Group">The category, the day or "shop". It is empty for products without a category.</param>
+/// <param name="Products">The number of products in the group.</param>
+/// <param name="Units">Expected units.</param>
+/// <param name="Low80">Lower end of the 80 % interval of the units.</param>
+/// <param name="High80">Upper end of the 80 % interval.</param>
+/// <param name="Low95">Lower end of the 95 % interval.</param>
+/// <param name="High95">Upper end of the 95 % interval.</param>
+/// <param name="Revenue">
+/// The expected revenue of the products with a known price, in minor units of the base currency, or null if none has
+/// one.
+/// </param>
+/// <param name="ProductsWithoutPrice">The number of products that the revenue excludes.</param>
+/// <param name="NetRevenue">The revenue without tax, in minor units.</param>
+public sealed record DemandTotal(
+    string Group,
+    int Products,
+    double Units,
+    double Low80,
+    double High80,
+    double Low95,
+    double High95,
+    long? Revenue,
+    int ProductsWithoutPrice,
+    long? NetRevenue);
+
+/// <summary>The shop's yearly growth. A value of 0.2 means 20% more.</summary>
+/// <param name="Rate">
+/// The growth that forecasts apply: the planned one, or else the part of the measured one that is expected to last.
+/// </param>
+/// <param name="Measured">
+/// The median product's growth in the last 26 weeks over a year before, or null if the history is too short.
+/// </param>
+/// <param name="Products">The number of products that were compared.</param>
+/// <param name="Planned">The growth that a planner has entered, or null.</param>
+public sealed record ShopGrowth(double Rate, double? Measured, int Products, PlannedGrowth? Planned);
+
+/// <summary>The growth that a planner expects instead of the measured one.</summary>
+public sealed record PlannedGrowth
+{
+    /// <summary>The growth over the same weeks a year before. A value of 0.2 means 20% more.</summary>
+    public required double Rate { get; init; }
+
+    public required DateTimeOffset UpdatedAt { get; init; }
+
+    /// <summary>The person or API key that entered it.</summary>
+    public required string UpdatedBy { get; init; }
+}

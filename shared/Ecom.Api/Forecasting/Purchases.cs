@@ -1,11 +1,13 @@
 using System.Text.Json.Serialization;
-using Ecom.Forecasting.Suppliers;
 
-namespace Ecom.Forecasting.Purchasing;
+namespace Ecom.Api.Forecasting;
 
 /// <summary>A purchase order with all its lines, as the supplier receives it.</summary>
-internal sealed record Purchase
+public sealed record Purchase
 {
+    // A response states the base value, but not the rate from which the service works it out.
+    private readonly long? _statedBaseValue;
+
     public required Guid OrderId { get; init; }
 
     /// <summary>The order number, such as PO-00012. It is empty in a preview.</summary>
@@ -41,7 +43,11 @@ internal sealed record Purchase
     public long Value => long.CreateSaturating(Lines.Sum(line => (decimal)(line.Value ?? 0)));
 
     /// <summary>The value in minor units of the base currency, at the exchange rate of the order's day.</summary>
-    public long BaseValue => Rate.ToBase(Value) ?? 0;
+    public long BaseValue
+    {
+        get => _statedBaseValue ?? long.CreateSaturating(Math.Round(Value * MinorRate, MidpointRounding.AwayFromZero));
+        init => _statedBaseValue = value;
+    }
 
     /// <summary>The number of lines that are missing from the value because their price is unknown.</summary>
     public int LinesWithoutPrice => Lines.Count(line => line is { UnitPrice: null, Units: > 0 });
@@ -62,16 +68,13 @@ internal sealed record Purchase
     [JsonIgnore]
     public decimal MinorRate { get; init; }
 
-    [JsonIgnore]
-    public ExchangeRate Rate => new(Currency, MinorRate);
-
     /// <summary>Whether the order came from a sheet.</summary>
     [JsonIgnore]
     public bool IsImported { get; init; }
 }
 
 /// <summary>One product of a purchase order.</summary>
-internal sealed record PurchaseLine
+public sealed record PurchaseLine
 {
     /// <summary>The ID of the line. It is the orderId in /v1/purchase-orders, and the ID of its proposal.</summary>
     public required Guid LineId { get; init; }

@@ -1,7 +1,9 @@
-namespace Ecom.Forecasting.Pricing;
+using System.Text.Json.Serialization;
+
+namespace Ecom.Api.Forecasting;
 
 /// <summary>Advice for a product, or for the variants of a group that share a price.</summary>
-internal sealed record PriceAdvice
+public sealed record PriceAdvice
 {
     public static IReadOnlyList<string> Actions { get; } = ["raise", "lower", "keep", "test"];
 
@@ -66,4 +68,46 @@ internal sealed record PriceAdvice
 /// <param name="Price">The other price, in minor units of the base currency.</param>
 /// <param name="Weeks">The duration, in weeks.</param>
 /// <param name="IsFeasible">Whether the product sells enough for a clear result of its own.</param>
-internal sealed record AdvisedTest(long Price, int Weeks, bool IsFeasible);
+public sealed record AdvisedTest(long Price, int Weeks, bool IsFeasible);
+
+/// <summary>The limits of advised prices in a category or in the whole shop.</summary>
+/// <example>{"minMargin": 0.25, "endings": [49, 99]}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+public sealed record PriceRules
+{
+    /// <summary>The category, including its subcategories, or null for the whole shop.</summary>
+    public string? Category { get; init; }
+
+    /// <summary>The maximum change, as a share of today's price. The default is 0.2.</summary>
+    public double MaxChange { get; init; } = 0.2;
+
+    /// <summary>The margin that a reduced price must leave, as a share of its net. The default is 0.</summary>
+    public double MinMargin { get; init; }
+
+    /// <summary>How far a price may lie outside those of the last year, as a share. The default is 0.05.</summary>
+    public double MaxBeyondTried { get; init; } = 0.05;
+
+    /// <summary>
+    /// How far a price may be raised above the competitors' median, as a share. The default is 0.05. Null is no limit.
+    /// </summary>
+    public double? MaxAboveMarket { get; init; } = 0.05;
+
+    /// <summary>
+    /// How far a price may be lowered below the competitors' median, as a share. The default is 0.1. Null is no limit.
+    /// </summary>
+    public double? MaxBelowMarket { get; init; } = 0.1;
+
+    /// <summary>The probability of a gain that a change needs, from 0.5 to 0.99. The default is 0.8.</summary>
+    public double MinChance { get; init; } = 0.8;
+
+    /// <summary>
+    /// The allowed last digits, in minor units: 99 allows 12.99. An empty list allows any price. By default, a price
+    /// keeps its ending.
+    /// </summary>
+    public int[]? Endings { get; init; }
+}
+
+/// <summary>All price rules.</summary>
+/// <param name="Shop">The rules of products whose category has none.</param>
+/// <param name="Categories">The rules of categories. A product follows those of its nearest category.</param>
+public sealed record PriceRulesResponse(PriceRules Shop, IReadOnlyList<PriceRules> Categories);

@@ -1,22 +1,16 @@
-using Ecom.Forecasting.PricePlans;
-
-namespace Ecom.Forecasting.Markdowns;
+namespace Ecom.Api.Forecasting;
 
 /// <summary>A markdown that was applied.</summary>
 /// <param name="Id">The markdown's id.</param>
 /// <param name="State">One of planned, running, ended and cancelled. Only cancelling resumes reorders.</param>
 /// <param name="Plan">What was expected when it was applied.</param>
 /// <param name="CreatedBy">The person or API key that applied it.</param>
-internal sealed record Markdown(Guid Id, string State, MarkdownPlan Plan, string CreatedBy)
-{
-    public static Markdown From(PricePlan plan, DateOnly today) =>
-        new(plan.PlanId, plan.GetState(today), PricePlan.FromJson<MarkdownPlan>(plan.Details), plan.CreatedBy);
-}
+public sealed record Markdown(Guid Id, string State, MarkdownPlan Plan, string CreatedBy);
 
 /// <summary>A proposed markdown.</summary>
 /// <param name="Plan">The totals.</param>
 /// <param name="Products">The products, beginning with the highest value that would remain without a markdown.</param>
-internal sealed record MarkdownPreview(MarkdownPlan Plan, MarkdownProduct[] Products);
+public sealed record MarkdownPreview(MarkdownPlan Plan, MarkdownProduct[] Products);
 
 /// <summary>The totals of a markdown.</summary>
 /// <param name="Name">The display name.</param>
@@ -28,7 +22,7 @@ internal sealed record MarkdownPreview(MarkdownPlan Plan, MarkdownProduct[] Prod
 /// <param name="WithoutMarkdown">The outcome at today's prices.</param>
 /// <param name="Explanation">The result in words.</param>
 /// <param name="Skipped">The products that are left out.</param>
-internal sealed record MarkdownPlan(
+public sealed record MarkdownPlan(
     string Name,
     DateOnly FirstDay,
     DateOnly ClearBy,
@@ -42,7 +36,7 @@ internal sealed record MarkdownPlan(
 /// <summary>A product for which no markdown can be planned.</summary>
 /// <param name="ProductId">The product's id.</param>
 /// <param name="Reason">Why it is left out.</param>
-internal sealed record SkippedProduct(string ProductId, string Reason);
+public sealed record SkippedProduct(string ProductId, string Reason);
 
 /// <summary>What is expected by the clearance date.</summary>
 /// <param name="Revenue">The revenue, in minor units of the base currency.</param>
@@ -50,36 +44,14 @@ internal sealed record SkippedProduct(string ProductId, string Reason);
 /// <param name="ChanceOfClearing">
 /// The probability, from 0 to 1, that the last unit is sold. A total has the mean of its products, weighted by units.
 /// </param>
-internal sealed record ClearanceOutcome(long Revenue, double Leftover, double ChanceOfClearing)
+public sealed record ClearanceOutcome(long Revenue, double Leftover, double ChanceOfClearing)
 {
     /// <summary>The revenue without tax, in minor units. It is null in plans of earlier releases.</summary>
     public long? NetRevenue { get; init; }
-
-    public string DescribeLeftover(long units) =>
-        $"Averaged over high and low demand, the leftover is {Math.Round(Leftover):N0} of {units:N0}";
-
-    public static ClearanceOutcome From(
-        (double Leftover, double Revenue, double Chance) exact, decimal taxFactor = 1) =>
-        new((long)Math.Round(exact.Revenue), Math.Round(exact.Leftover, 1), Math.Round(exact.Chance, 2))
-        {
-            NetRevenue = (long)Math.Round(exact.Revenue / (double)taxFactor),
-        };
-
-    public static ClearanceOutcome Sum(MarkdownProduct[] products, Func<MarkdownProduct, ClearanceOutcome> get) =>
-        From((
-            products.Sum(one => get(one).Leftover),
-            products.Sum(one => (double)get(one).Revenue),
-            1 - (products.Sum(one => one.Units * (1 - get(one).ChanceOfClearing))
-                / Math.Max(1, products.Sum(one => one.Units))))) with
-        {
-            NetRevenue = products.Any(one => get(one).NetRevenue is null)
-                ? null
-                : (long?)products.Sum(one => (double?)get(one).NetRevenue),
-        };
 }
 
 /// <summary>The markdown of one product.</summary>
-internal sealed record MarkdownProduct : PriceSchedule
+public sealed record MarkdownProduct : PriceSchedule
 {
     public const string NotNeeded = "not_needed";
     public const string Clears = "clears";

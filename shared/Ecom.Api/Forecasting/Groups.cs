@@ -1,12 +1,22 @@
 using System.Globalization;
 
-namespace Ecom.Forecasting.Variants;
+namespace Ecom.Api.Forecasting;
+
+/// <summary>The demand and stock of a group.</summary>
+/// <param name="Group">The group's id.</param>
+/// <param name="Name">The group's name.</param>
+/// <param name="Variants">The number of variants on sale.</param>
+/// <param name="SoldOut">The number of those without stock.</param>
+/// <param name="Stock">The units in stock, or null if that is unknown.</param>
+/// <param name="Next28Days">The units expected in the next 28 days, or null without a forecast.</param>
+public sealed record GroupTotal(
+    string Group, string Name, int Variants, int SoldOut, long? Stock, double? Next28Days);
 
 /// <summary>A group with its size curve. Its figures are the sums of its variants.</summary>
 /// <param name="Group">The group's id.</param>
 /// <param name="Name">The group's name.</param>
 /// <param name="Variants">The variants that are on sale.</param>
-internal sealed record GroupResponse(string Group, string Name, IReadOnlyList<GroupVariant> Variants)
+public sealed record GroupResponse(string Group, string Name, IReadOnlyList<GroupVariant> Variants)
 {
     private static readonly string[] _sizes =
         ["XXS", "XS", "S", "SMALL", "M", "MEDIUM", "L", "LARGE", "XL", "XXL", "2XL", "XXXL", "3XL", "4XL"];
@@ -48,7 +58,7 @@ internal sealed record GroupResponse(string Group, string Name, IReadOnlyList<Gr
 /// <param name="Next28Days">The units expected in the next 28 days, with its own corrections and prices.</param>
 /// <param name="Stock">The units in stock, or null if that is unknown.</param>
 /// <param name="StockByLocation">The units that each location last reported.</param>
-internal sealed record GroupVariant(
+public sealed record GroupVariant(
     string ProductId,
     string Name,
     IReadOnlyDictionary<string, string> Options,
@@ -62,4 +72,4 @@ internal sealed record GroupVariant(
 /// <param name="Value">The value, such as "M".</param>
 /// <param name="Share">Their share of the group's demand, from 0 to 1.</param>
 /// <param name="Stock">Their units in stock, or null if that is unknown.</param>
-internal sealed record OptionShare(string Option, string Value, double Share, long? Stock);
+public sealed record OptionShare(string Option, string Value, double Share, long? Stock);

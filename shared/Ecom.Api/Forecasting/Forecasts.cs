@@ -1,9 +1,7 @@
-using System.Text.Json;
-
-namespace Ecom.Forecasting.Forecasts;
+namespace Ecom.Api.Forecasting;
 
 /// <summary>A product's demand forecast.</summary>
-internal sealed record ForecastResponse
+public sealed record ForecastResponse
 {
     public required string ProductId { get; init; }
 
@@ -57,8 +55,7 @@ internal sealed record ForecastResponse
     /// A warning if demand has shifted, days without sales were left out, the effect of a price is unknown or the
     /// fixed method could not be used. Otherwise, it is null.
     /// </summary>
-    public string? Warning =>
-        string.Join(' ', Warnings.OfType<string>()) is { Length: > 0 } text ? text : null;
+    public string? Warning { get; init; }
 
     /// <summary>The units in unusually large orders that the forecast excludes, or null if there are none.</summary>
     public int? UnitsSetAside { get; init; }
@@ -82,70 +79,51 @@ internal sealed record ForecastResponse
 
     /// <summary>The stock level, in units, that an order restores.</summary>
     public required double OrderUpTo { get; init; }
-
-    private string?[] Warnings => [ChangeWarning, UnknownEffectWarning, FixedMethodWarning, SeasonWarning];
-
-    private string? ChangeWarning { get; init; }
-
-    private string? UnknownEffectWarning => DaysOfUnknownEffect == 0 ? null
-        : "The effect of the planned promotion or price is unknown: prices changed too rarely to tell. Units are "
-            + "forecast as at today's list price. Send past promotions, or correct these days by hand.";
-
-    private string? SeasonWarning => Season is not { IsAssumed: true } ? null
-        : "The product has sold in one period only, and is expected to sell again a year later. If it is "
-            + "discontinued, deactivate it in the catalogue.";
-
-    private string? FixedMethodWarning => FixedMethod is null || FixedMethod == Method ? null
-        : $"The fixed method {FixedMethod} is not learnt for this product at present, so back-tests chose {Method}.";
-
-    public static ForecastResponse From(ProductForecast forecast)
-    {
-        return new ForecastResponse
-        {
-            ProductId = forecast.ProductId,
-            Name = forecast.Name,
-            Category = forecast.Category,
-            Method = forecast.Method,
-            FixedMethod = forecast.FixedMethod,
-            Origin = forecast.Origin,
-            UnitsToday = forecast.UnitsToday,
-            GroupShare = forecast.GroupShare,
-            LaunchWeight = forecast.LaunchWeight,
-            ForecastedAt = forecast.ForecastedAt,
-            ChangeWarning = forecast.ChangeWarning,
-            HistoryDays = forecast.HistoryDays,
-            Season = forecast.Season,
-            Next28Days = forecast.Next28Days,
-            Next28DaysIntervals = forecast is
-            {
-                TotalLow80: { } low80, TotalHigh80: { } high80, TotalLow95: { } low95, TotalHigh95: { } high95,
-            }
-                ? new TotalIntervals(low80, high80, low95, high95) : null,
-            PromotedDays = forecast.Discounts.Count(off => off > 0),
-            DaysOfUnknownEffect = forecast.Elasticity is null
-                ? forecast.PriceRatios?.Take(forecast.Point.Length).Count(ratio => ratio != 1) ?? 0
-                : 0,
-            UnitsSetAside = forecast.UnitsSetAside == 0 ? null : forecast.UnitsSetAside,
-            OrdersSetAside = JsonSerializer.Deserialize<List<ExcludedOrder>>(
-                forecast.OrdersSetAside ?? "null", JsonSerializerOptions.Web),
-            Days = [.. forecast.Point.Select((point, index) => new ForecastDay(
-                forecast.Origin.AddDays(index + 1),
-                point,
-                forecast.Low80[index],
-                forecast.High80[index],
-                forecast.Low95[index],
-                forecast.High95[index]))],
-            Backtest = forecast.Backtests.Single(test => test.Method == forecast.Method),
-            OtherBacktests = [.. forecast.Backtests.Where(test => test.Method != forecast.Method)],
-            SafetyStock = forecast.SafetyStock,
-            ReorderPoint = forecast.ReorderPoint,
-            OrderUpTo = forecast.OrderUpTo,
-        };
-    }
 }
+
+/// <summary>The expected units on one day, with the 80 % and 95 % intervals.</summary>
+/// <param name="Day">The day, in the shop's time zone.</param>
+/// <param name="Expected">The expected demand in units.</param>
+/// <param name="Low80">The lower bound of the 80% interval, in units.</param>
+/// <param name="High80">The upper bound of the 80% interval, in units.</param>
+/// <param name="Low95">The lower bound of the 95% interval, in units.</param>
+/// <param name="High95">The upper bound of the 95% interval, in units.</param>
+public sealed record ForecastDay(
+    DateOnly Day, double Expected, double Low80, double High80, double Low95, double High95);
+
+/// <summary>The 80 % and 95 % intervals of a total, in units.</summary>
+/// <param name="Low80">The lower bound of the 80% interval, in units.</param>
+/// <param name="High80">The upper bound of the 80% interval, in units.</param>
+/// <param name="Low95">The lower bound of the 95% interval, in units.</param>
+/// <param name="High95">The upper bound of the 95% interval, in units.</param>
+public sealed record TotalIntervals(double Low80, double High80, double Low95, double High95);
 
 /// <summary>An unusually large order, with its units of the product.</summary>
 /// <param name="OrderId">The order's id.</param>
 /// <param name="Day">The day, in the shop's time zone.</param>
 /// <param name="Units">The number of units ordered.</param>
-internal sealed record ExcludedOrder(string OrderId, DateOnly Day, int Units);
+public sealed record ExcludedOrder(string OrderId, DateOnly Day, int Units);
+
+/// <summary>The yearly season that a forecast follows.</summary>
+/// <param name="Source">
+/// Whose sales it was mainly learnt from: product, group, category, shop, or similar, which stands for the products
+/// that sell at the same time of year.
+/// </param>
+/// <param name="SourceId">The product ID, group ID or category. It is null for the other sources.</param>
+/// <param name="HistoryDays">The number of days of sales that it was learnt from.</param>
+/// <param name="Months">
+/// The daily demand in the coming January to December, relative to the year's mean. A value of 2 means twice the mean.
+/// </param>
+/// <param name="MovingDates">
+/// The moving dates that it follows: Easter, Black Friday, Chinese New Year or Ramadan.
+/// </param>
+/// <param name="IsDormant">Whether the product is out of season for the next seven days.</param>
+/// <param name="IsAssumed">Whether the product has sold in one period only, so that its return is assumed.</param>
+public sealed record ForecastSeason(
+    string Source,
+    string? SourceId,
+    int HistoryDays,
+    IReadOnlyList<double> Months,
+    IReadOnlyList<string> MovingDates,
+    bool IsDormant,
+    bool IsAssumed);

@@ -1,0 +1,128 @@
+using System.Text.Json;
+using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Seasons;
+
+namespace Ecom.Forecasting.Forecasts;
+
+/// <summary>Creates the API records of a forecast.</summary>
+internal static class ForecastResponses
+{
+    private const double DormantIndex = 0.05;
+
+    /// <param name="season">The season, or null for none.</param>
+    /// <param name="id">The product or group that it was estimated for.</param>
+    /// <param name="isGroup">Whether that is a group.</param>
+    /// <param name="origin">The last complete day.</param>
+    public static ForecastSeason? ToSeason(YearlySeason? season, string id, bool isGroup, DateOnly origin)
+    {
+        if (season is null)
+        {
+            return null;
+        }
+
+        DateOnly[] year = [.. Enumerable.Range(1, 365).Select(origin.AddDays)];
+        var months = year.GroupBy(day => day.Month, season.On).OrderBy(month => month.Key);
+        var (source, sourceId) = season.Pool switch
+        {
+            null => (isGroup ? "group" : "product", id),
+            SeasonModel.Shop => ("shop", (string?)null),
+            SeasonModel.Similar => ("similar", null),
+            var category => ("category", category),
+        };
+        return new(
+            source,
+            sourceId,
+            season.HistoryDays,
+            [.. months.Select(month => Math.Round(month.Average(), 2))],
+            season.MovingDates,
+            year.Take(7).Average(season.On) < DormantIndex,
+            season.IsAssumed);
+    }
+
+    public static MethodBacktest Untested(string method) => new()
+    {
+        Method = method,
+        Origins = 0,
+        Rmse = null,
+        Mase = null,
+        Rmsse = null,
+        Wape = null,
+        Bias = null,
+        Coverage80 = null,
+        Coverage95 = null,
+    };
+
+    public static MethodBacktest ToBacktest(BacktestResult result) => new()
+    {
+        Method = result.Method,
+        Origins = result.Errors.Length,
+        Rmse = result.Rmse,
+        Mase = result.Mase,
+        Rmsse = result.Rmsse,
+        Wape = result.Wape,
+        Bias = result.Bias,
+        Coverage80 = result.Coverage80,
+        Coverage95 = result.Coverage95,
+    };
+
+    public static ForecastResponse From(ProductForecast forecast)
+    {
+        var daysOfUnknownEffect = forecast.Elasticity is null
+            ? forecast.PriceRatios?.Take(forecast.Point.Length).Count(ratio => ratio != 1) ?? 0
+            : 0;
+        return new ForecastResponse
+        {
+            ProductId = forecast.ProductId,
+            Name = forecast.Name,
+            Category = forecast.Category,
+            Method = forecast.Method,
+            FixedMethod = forecast.FixedMethod,
+            Origin = forecast.Origin,
+            UnitsToday = forecast.UnitsToday,
+            GroupShare = forecast.GroupShare,
+            LaunchWeight = forecast.LaunchWeight,
+            ForecastedAt = forecast.ForecastedAt,
+            Warning = GetWarning(forecast, daysOfUnknownEffect),
+            HistoryDays = forecast.HistoryDays,
+            Season = forecast.Season,
+            Next28Days = forecast.Next28Days,
+            Next28DaysIntervals = forecast is
+            {
+                TotalLow80: { } low80, TotalHigh80: { } high80, TotalLow95: { } low95, TotalHigh95: { } high95,
+            }
+                ? new TotalIntervals(low80, high80, low95, high95) : null,
+            PromotedDays = forecast.Discounts.Count(off => off > 0),
+            DaysOfUnknownEffect = daysOfUnknownEffect,
+            UnitsSetAside = forecast.UnitsSetAside == 0 ? null : forecast.UnitsSetAside,
+            OrdersSetAside = JsonSerializer.Deserialize<List<ExcludedOrder>>(
+                forecast.OrdersSetAside ?? "null", JsonSerializerOptions.Web),
+            Days = [.. forecast.Point.Select((point, index) => new ForecastDay(
+                forecast.Origin.AddDays(index + 1),
+                point,
+                forecast.Low80[index],
+                forecast.High80[index],
+                forecast.Low95[index],
+                forecast.High95[index]))],
+            Backtest = forecast.Backtests.Single(test => test.Method == forecast.Method),
+            OtherBacktests = [.. forecast.Backtests.Where(test => test.Method != forecast.Method)],
+            SafetyStock = forecast.SafetyStock,
+            ReorderPoint = forecast.ReorderPoint,
+            OrderUpTo = forecast.OrderUpTo,
+        };
+    }
+
+    private static string? GetWarning(ProductForecast forecast, int daysOfUnknownEffect)
+    {
+        var unknownEffect = daysOfUnknownEffect == 0 ? null
+            : "The effect of the planned promotion or price is unknown: prices changed too rarely to tell. Units are "
+                + "forecast as at today's list price. Send past promotions, or correct these days by hand.";
+        var otherMethod = forecast.FixedMethod is null || forecast.FixedMethod == forecast.Method ? null
+            : $"The fixed method {forecast.FixedMethod} is not learnt for this product at present, so back-tests "
+                + $"chose {forecast.Method}.";
+        var assumedSeason = forecast.Season is not { IsAssumed: true } ? null
+            : "The product has sold in one period only, and is expected to sell again a year later. If it is "
+                + "discontinued, deactivate it in the catalogue.";
+        string?[] warnings = [forecast.ChangeWarning, unknownEffect, otherMethod, assumedSeason];
+        return string.Join(' ', warnings.OfType<string>()) is { Length: > 0 } text ? text : null;
+    }
+}
