@@ -241,7 +241,7 @@ public sealed class StockTests(DemoShop shop)
 
         foreach (var (path, text) in new[]
         {
-            ("health", "Runs out"), ("accuracy", "Daily error"), ("suppliers/harbour", "Top up to a target"),
+            ("health", "Runs out"), ("accuracy", "With every proposal"), ("suppliers/harbour", "Top up to a target"),
         })
         {
             await tab.GoToAsync($"/stock/{path}");
