@@ -26,9 +26,10 @@ internal static class ListQuery
     public static ValidationProblem? Validate(
         IReadOnlyList<string> states, string? state, string format, int skip, int? limit)
     {
-        var isValid = skip >= 0 && limit is null or (>= 1 and <= MaxPageSize) && format is CsvFile.Json or CsvFile.Csv
-            && (state is null || states.Contains(state));
-        return isValid ? null : TypedResults.ValidationProblem(new Dictionary<string, string[]>
+        var isPage = skip >= 0 && limit is null or (>= 1 and <= MaxPageSize);
+        var isFormat = format is CsvFile.Json or CsvFile.Csv;
+        var isState = state is null || states.Contains(state);
+        return isPage && isFormat && isState ? null : TypedResults.ValidationProblem(new Dictionary<string, string[]>
         {
             ["query"] =
             [

@@ -253,10 +253,11 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         return forecasts.Where(forecast =>
         {
             var sent = before.GetValueOrDefault(forecast.ProductId);
-            return forecast.ExpectedPrice is not null
-                && (forecast.ExpectedPrice != sent.Price
-                    || forecast.Elasticity is null != sent.Elasticity is null
-                    || Math.Abs(forecast.Elasticity - sent.Elasticity ?? 0) > forecast.ElasticityDeviation / 2);
+            var hasNewPrice = forecast.ExpectedPrice != sent.Price;
+            var shift = Math.Abs(forecast.Elasticity - sent.Elasticity ?? 0);
+            var hasNewElasticity =
+                forecast.Elasticity.HasValue != sent.Elasticity.HasValue || shift > forecast.ElasticityDeviation / 2;
+            return forecast.ExpectedPrice is not null && (hasNewPrice || hasNewElasticity);
         });
     }
 

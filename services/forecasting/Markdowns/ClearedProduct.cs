@@ -93,14 +93,19 @@ internal sealed class ClearedProduct
         }
     }
 
-    // An estimate is used if it is precise, or at least clearly negative.
-    private static (PriceResponse Response, string Source) GetResponse(MarkdownRequest sent, PricedProduct product) =>
-        sent.Elasticity is { } entered ? (new PriceResponse(entered, 0, 0), "entered")
-        : product is { Elasticity: { } value, ElasticityDeviation: { } deviation }
-            && (deviation <= _assumed.Deviation || value + (2 * deviation) < 0)
-            ? (new PriceResponse(Math.Min(-0.1, value), deviation, 0),
-                product.ElasticityOwnShare >= 0.5 ? "own_sales" : "similar_products")
-        : (_assumed, MarkdownProduct.Assumed);
+    private static (PriceResponse Response, string Source) GetResponse(MarkdownRequest sent, PricedProduct product)
+    {
+        var isPrecise = product.ElasticityDeviation <= _assumed.Deviation;
+        var isClearlyNegative = product.Elasticity + (2 * product.ElasticityDeviation) < 0;
+        var source = product.ElasticityOwnShare >= 0.5 ? "own_sales" : "similar_products";
+        return product switch
+        {
+            _ when sent.Elasticity is { } entered => (new PriceResponse(entered, 0, 0), "entered"),
+            { Elasticity: { } value, ElasticityDeviation: { } deviation } when isPrecise || isClearlyNegative =>
+                (new PriceResponse(Math.Min(-0.1, value), deviation, 0), source),
+            _ => (_assumed, MarkdownProduct.Assumed),
+        };
+    }
 
     private string Explain(MarkdownProduct planned, bool isVariant)
     {

@@ -24,17 +24,22 @@ internal sealed record PriceTestRequest
     /// <summary>The duration, from 4 to 26 weeks.</summary>
     public int? Weeks { get; init; }
 
+    private bool NeedsProposal => TestPrice is null || Weeks is null;
+
     /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
     public (string Field, string Problem)? Validate(PricedProduct? product, DateOnly today) =>
         product is null ? ("productId", $"\"{ProductId}\" is not in the catalogue.")
         : (Price ?? product.Price) is not (> 0 and <= PricePlan.MaxPrice and var price)
             ? ("price", "The product needs a regular price above 0.")
-        : TestPrice is { } other && Math.Abs(((decimal)other / price) - 1) is < 0.02m or > 0.5m
+        : GetChange(price) is < 0.02m or > 0.5m
             ? ("testPrice", "The test price must differ from the regular price by 2% to 50%.")
         : Weeks is < 4 or > 26 ? ("weeks", "A test lasts from 4 to 26 weeks.")
-        : FirstDay is { } day && Math.Abs(day.DayNumber - today.DayNumber) > MaxDistanceDays
-            ? ("firstDay", "The first day must be within a year of today.")
-        : FirstDay < today && (TestPrice is null || Weeks is null)
+        : IsFarFrom(today) ? ("firstDay", "The first day must be within a year of today.")
+        : FirstDay < today && NeedsProposal
             ? ("firstDay", "This day is in the past. To record a test that has begun, give its price and weeks too.")
         : null;
+
+    private decimal? GetChange(long price) => TestPrice is { } other ? Math.Abs(((decimal)other / price) - 1) : null;
+
+    private bool IsFarFrom(DateOnly day) => Math.Abs((FirstDay ?? day).DayNumber - day.DayNumber) > MaxDistanceDays;
 }

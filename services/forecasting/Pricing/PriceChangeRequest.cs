@@ -42,12 +42,12 @@ internal sealed record PriceChangeRequest
     public (string Field, string Problem)? Validate(ProductForecast forecast, long? listPrice) =>
         Price < 1 ? ("price", "Must be above 0.")
         : Price is not null && listPrice is not > 0 ? ("price", "Today's list price is unknown.")
-        : Price is { } price && (price > listPrice * 2 || price * 2 < listPrice)
+        : IsFarFrom(listPrice)
             ? ("price", "At least half and at most twice today's: larger changes cannot be estimated.")
         : Discount is not null and not (> 0 and <= MaxDiscount)
             ? ("discount", $"Must be above 0 and at most {MaxDiscount:0%}.")
         : FirstDay > LastDay ? ("firstDay", "Must not be after the last day.")
-        : FirstDay > GetEnd(forecast) || LastDay <= forecast.Origin
+        : IsOutside(forecast)
             ? ("firstDay", $"The forecast runs from {forecast.Origin.AddDays(1):O} to {GetEnd(forecast):O}.")
         : Stock < 0 ? ("stock", "At least 0.")
         : LeadTimeDays is < 0 or > OrderTerms.MaxDays ? ("leadTimeDays", SupplyTerms.DaysProblem)
@@ -84,4 +84,8 @@ internal sealed record PriceChangeRequest
     }
 
     private static DateOnly GetEnd(ProductForecast forecast) => forecast.Origin.AddDays(forecast.Outlook!.Units.Length);
+
+    private bool IsFarFrom(long? listPrice) => Price > listPrice * 2 || Price * 2 < listPrice;
+
+    private bool IsOutside(ProductForecast forecast) => FirstDay > GetEnd(forecast) || LastDay <= forecast.Origin;
 }

@@ -51,11 +51,15 @@ internal sealed class PurchaseEditor(
         var key = sent is { OrderId: null, Number: not null } ? draft.Number : $"{draft.OrderId}";
         var (before, after) = await store.ChangeAsync(key, stored => stored ?? draft, by, cancellation);
         Require(
-            before is null || (before.Supplier == draft.Supplier && before.Currency == draft.Currency
-                && before.Lines.Count == sent.Lines!.Count && before.Lines.Zip(sent.Lines, IsSame).All(same => same)),
+            before is null || (HasSameTerms(before) && HasSameLines(before)),
             null,
             $"{before?.Number} already exists with other lines or another supplier. Change it, or use another number.");
         return (after!, before is null);
+
+        bool HasSameTerms(Purchase order) => order.Supplier == draft.Supplier && order.Currency == draft.Currency;
+
+        bool HasSameLines(Purchase order) =>
+            order.Lines.Count == sent.Lines!.Count && order.Lines.Zip(sent.Lines, IsSame).All(same => same);
 
         bool IsSame(PurchaseLine line, PurchaseLineRequest other) =>
             (line.ProductId, line.Quantity, line.UnitPrice, line.ExpectedOn) == (

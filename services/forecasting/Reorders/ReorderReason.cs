@@ -21,22 +21,21 @@ internal static class ReorderReason
         var safety = Round(proposal.SafetyStock);
         var position = Position(proposal.Stock, proposal.UnderWay);
         var owed = proposal.BackOrders > 0 ? $", {Count(proposal.BackOrders)} owed to customers" : "";
+        var returns = proposal.ExpectedReturns is { } back and > 0 ? $", {Count(back)} to come back as returns" : "";
+        var reserve = safety > 0 ? $", and {Count(safety)} kept as safety stock" : "";
+        var gap = proposal.BridgesUntil is { } day ? $" The delivery on {Day(day, proposal)} comes too late." : "";
+        var orderDay = proposal.OrderOn is { } next && next > proposal.RevisedOn
+            ? $" The supplier next takes orders on {Day(next, proposal)}."
+            : "";
+        var late = proposal.Late switch
+        {
+            0 => "",
+            1 => " 1 ordered unit is late.",
+            var units => $" {Count(units)} ordered units are late.",
+        };
         return $"{char.ToUpperInvariant(position[0])}{position[1..]}{owed}; "
-            + $"{Count(expected)} expected to sell {Until(proposal)}"
-            + (proposal.ExpectedReturns is { } back and > 0 ? $", {Count(back)} to come back as returns" : "")
-            + (safety > 0 ? $", and {Count(safety)} kept as safety stock." : ".")
-            + RunsOut(proposal)
-            + (proposal.BridgesUntil is { } day ? $" The delivery on {Day(day, proposal)} comes too late." : "")
-            + Lasts(proposal)
-            + (proposal.OrderOn is { } next && next > proposal.RevisedOn
-                ? $" The supplier next takes orders on {Day(next, proposal)}."
-                : "")
-            + proposal.Late switch
-            {
-                0 => "",
-                1 => " 1 ordered unit is late.",
-                var late => $" {Count(late)} ordered units are late.",
-            };
+            + $"{Count(expected)} expected to sell {Until(proposal)}{returns}{reserve}."
+            + RunsOut(proposal) + gap + Lasts(proposal) + orderDay + late;
     }
 
     private static string RunsOut(ReorderProposal proposal) => proposal switch

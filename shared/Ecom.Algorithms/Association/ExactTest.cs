@@ -41,7 +41,8 @@ internal static class ExactTest
         }
 
         var inverse = 1 / (x * x);
-        return ((x - 0.5) * Math.Log(x)) - x + (0.5 * Math.Log(2 * Math.PI))
-            + ((1 / 12.0 - (inverse * (1 / 360.0 - (inverse / 1260)))) / x) - Math.Log(below);
+        var stirling = ((x - 0.5) * Math.Log(x)) - x + (0.5 * Math.Log(2 * Math.PI));
+        var correction = (1 / 12.0 - (inverse * (1 / 360.0 - (inverse / 1260)))) / x;
+        return stirling + correction - Math.Log(below);
     }
 }

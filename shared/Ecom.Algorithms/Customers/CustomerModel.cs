@@ -130,10 +130,11 @@ public sealed class CustomerModel
                 Spending = TreeEnsemble.Read(reader),
             };
             var width = model.Width;
-            return (width == CustomerRow.Names.Count || width == CustomerRow.OrderFeatureCount)
-                && model.BuyingTrees.Features == width && model.Spending.Features == width
-                && days > 0 && spread >= 0 && meanFactor > 0 && season > 0
-                    ? model : throw new InvalidDataException("The customer model has different features.");
+            var isKnownWidth = width == CustomerRow.Names.Count || width == CustomerRow.OrderFeatureCount;
+            var treesFit = model.BuyingTrees.Features == width && model.Spending.Features == width;
+            var isInRange = days > 0 && spread >= 0 && meanFactor > 0 && season > 0;
+            return isKnownWidth && treesFit && isInRange
+                ? model : throw new InvalidDataException("The customer model has different features.");
         }
         catch (Exception error) when (error is EndOfStreamException or FormatException)
         {

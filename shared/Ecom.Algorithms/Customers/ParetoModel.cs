@@ -78,9 +78,9 @@ public sealed class ParetoModel : ILifetimeModel
     {
         var all = _r + _s + history.Repeats;
         var now = 1 - (_s / all * Math.Exp(LogLeftAfter(history.Age, history)));
-        var then = Math.Log(_s / all) + LogLeftAfter(history.Last, history)
-            + ((_r + history.Repeats) * Math.Log((_alpha + history.Age) / (_alpha + history.Last)))
-            + (_s * Math.Log((_beta + history.Age) / (_beta + history.Last)));
+        var buying = (_r + history.Repeats) * Math.Log((_alpha + history.Age) / (_alpha + history.Last));
+        var leaving = _s * Math.Log((_beta + history.Age) / (_beta + history.Last));
+        var then = Math.Log(_s / all) + LogLeftAfter(history.Last, history) + buying + leaving;
         return then > 0 ? then + Math.Log(1 + (now * Math.Exp(-then))) : Math.Log(now + Math.Exp(then));
     }
 

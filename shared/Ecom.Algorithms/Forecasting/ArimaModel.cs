@@ -45,8 +45,10 @@ internal sealed class ArimaModel
 
         var squares = Fit();
         var (count, all) = (series.Length, order.Count + 1);
-        Criterion = all + 1 >= count || Persistence(_coefficients).Max > MaxModelPartial ? double.PositiveInfinity
-            : (count * Math.Log(Math.Max(squares / count, 1e-300))) + (2.0 * all * count / (count - all - 1));
+        var isAtLimits = all + 1 >= count || Persistence(_coefficients).Max > MaxModelPartial;
+        var misfit = count * Math.Log(Math.Max(squares / count, 1e-300));
+        var penalty = 2.0 * all * count / (count - all - 1);
+        Criterion = isAtLimits ? double.PositiveInfinity : misfit + penalty;
     }
 
     /// <summary>The corrected Akaike criterion (AICc); lower is better. Infinite for a model at its limits.</summary>

@@ -79,10 +79,12 @@ internal sealed class SalesGaps
         var exposure = days[first..end].Sum(day => isShop ? 1 : Math.Min(1, _product.FactorOn(day) / factor));
         var maxDays = isShop && end == days.Count ? MaxOngoingClosureDays : MaxDays;
 
+        var chanceOfZero = ((zeros * before.Count) + 1) / (before.Count + 1);
+        var evidence = -exposure * Math.Log(chanceOfZero);
+
         // If sales resume at a much lower rate, the level has fallen instead.
-        return -exposure * Math.Log(((zeros * before.Count) + 1) / (before.Count + 1)) >= MinEvidence
-            && 1 - ShareOfZeros(days[end..Math.Min(days.Count, end + NearDays)]) >= (1 - zeros) / 2
-            && GetLength(days[first], days[end - 1] + 1) <= maxDays;
+        bool Resumes() => 1 - ShareOfZeros(days[end..Math.Min(days.Count, end + NearDays)]) >= (1 - zeros) / 2;
+        return evidence >= MinEvidence && Resumes() && GetLength(days[first], days[end - 1] + 1) <= maxDays;
     }
 
     // A long weekend of the whole shop is not worth a warning on every product.

@@ -34,9 +34,8 @@ internal static class Hypergeometric
         for (var n = 0; n < MaxTerms && Math.Abs(step) > Tolerance * value; n++)
         {
             var half = n / 2;
-            var factor = n % 2 == 0
-                ? (c - 1 + half) * (b + half) / ((c - 1 + n) * (c + n))
-                : (half + 1) * (c - b + half) / ((c - 1 + n) * (c + n));
+            var numerator = n % 2 == 0 ? (c - 1 + half) * (b + half) : (half + 1) * (c - b + half);
+            var factor = numerator / ((c - 1 + n) * (c + n));
             inverse = 1 / (1 - (factor * z * inverse));
             step *= inverse - 1;
             value += step;

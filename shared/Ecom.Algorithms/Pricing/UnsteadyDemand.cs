@@ -52,11 +52,20 @@ internal static class UnsteadyDemand
     }
 
     private static bool HasMarkdown(PricedSales product, int last) =>
-        Enumerable.Range(last + 1 - ShopTraffic.Days, ShopTraffic.Days).Any(day =>
-            product.On(day - 1) is { IsOnSale: true } before && product.On(day) is { IsOnSale: true } after
-            && Math.Abs(before.Level - after.Level) >= MinMarkdown
-            && product.On(after.Level < before.Level ? day + MinMarkdownDays : day - MinMarkdownDays) is var later
-            && (!later.IsOnSale || later.Level <= Math.Min(before.Level, after.Level)));
+        Enumerable.Range(last + 1 - ShopTraffic.Days, ShopTraffic.Days).Any(day => StartsOrEndsMarkdown(product, day));
+
+    private static bool StartsOrEndsMarkdown(PricedSales product, int day)
+    {
+        var (before, after) = (product.On(day - 1), product.On(day));
+        var isLargeStep = before.IsOnSale && after.IsOnSale && Math.Abs(before.Level - after.Level) >= MinMarkdown;
+        if (!isLargeStep)
+        {
+            return false;
+        }
+
+        var cheapSide = product.On(after.Level < before.Level ? day + MinMarkdownDays : day - MinMarkdownDays);
+        return !cheapSide.IsOnSale || cheapSide.Level <= Math.Min(before.Level, after.Level);
+    }
 
     private static bool IsUnsteady(Totals[] near) => near.Any(high => near.Any(low => Exceeds(high, low)));
 

@@ -36,16 +36,13 @@ public sealed record AutoencoderWeights
     internal void Validate(int items)
     {
         var layers = Deeper.Count + 1;
-        var fits = (long)items * Hidden == Inputs.Length
-            && Hidden > 0
-            && NormEpsilon > 0
-            && Deeper.All(layer => layer.Inputs == Hidden && layer.Outputs == Hidden)
-            && NormScales.Count == layers && NormScales.All(scale => scale.Length == Hidden)
-            && NormShifts.Count == layers && NormShifts.All(shift => shift.Length == Hidden)
-            && Mean.Inputs == Hidden
-            && Decoder.Outputs == items
-            && (items == 0 || Decoder.Inputs == Mean.Outputs);
-        if (!fits)
+        var inputsFit = Hidden > 0 && (long)items * Hidden == Inputs.Length;
+        var encoderFits = Deeper.All(one => one.Inputs == Hidden && one.Outputs == Hidden) && Mean.Inputs == Hidden;
+        var scalesFit = NormScales.Count == layers && NormScales.All(scale => scale.Length == Hidden);
+        var shiftsFit = NormShifts.Count == layers && NormShifts.All(shift => shift.Length == Hidden);
+        var normsFit = NormEpsilon > 0 && scalesFit && shiftsFit;
+        var decoderFits = Decoder.Outputs == items && (items == 0 || Decoder.Inputs == Mean.Outputs);
+        if (!(inputsFit && encoderFits && normsFit && decoderFits))
         {
             throw new ArgumentException("The layers of the autoencoder do not fit each other.");
         }

@@ -73,10 +73,11 @@ public sealed class SeasonModel
         const int AwakeDays = 56;
         var (recent, yearAgo) = (days.Length - RecentDays, days.Length - Tallies.Year);
         var level = days.Given(day => season.Index[day]).Total(0, recent).Rate;
-        if (days[recent..].Count(day => day.Units > 0) < RecentDays / 2 || level <= 0
-            || days.Total(yearAgo - (season.MovingDates.Count > 0 ? 45 : 21), yearAgo).Units > 1
-            || (season.MovingDates.Count > 0 && days.Total(yearAgo, yearAgo + 35).Units > 1)
-            || !OffSeasons.Exist(days))
+        var sellsSteadily = days[recent..].Count(day => day.Units > 0) >= RecentDays / 2;
+        bool SoldAYearAgo() => season.MovingDates.Count > 0
+            ? days.Total(yearAgo - 45, yearAgo).Units > 1 || days.Total(yearAgo, yearAgo + 35).Units > 1
+            : days.Total(yearAgo - 21, yearAgo).Units > 1;
+        if (!sellsSteadily || level <= 0 || SoldAYearAgo() || !OffSeasons.Exist(days))
         {
             return season;
         }

@@ -42,14 +42,13 @@ internal static class OfferHistory
         // A list price above the catalogue's is a recommended price, or the catalogue includes the reductions.
         var reduced = Array.FindAll(seen, one => one.Period.List > one.Period.Price);
         var ignoresLists = reduced.Length == seen.Length || reduced.Any(one => one.MatchesCatalogue);
-        return
-        [
-            .. seen.Select((one, at) => one.WithList(
-                (one.Period.List == 0 || (ignoresLists && one.Period.List > one.Period.Price)) && IsShortSale(seen, at)
-                    ? seen[at - 1].Period.Price
-                : ignoresLists ? one.Period.Price
-                : Math.Max(one.Period.List, one.Period.Price))),
-        ];
+        return [.. seen.Select((one, at) =>
+        {
+            var (list, price) = (one.Period.List, one.Period.Price);
+            var lacksList = list == 0 || (ignoresLists && list > price);
+            var ownList = ignoresLists ? price : Math.Max(list, price);
+            return one.WithList(lacksList && IsShortSale(seen, at) ? seen[at - 1].Period.Price : ownList);
+        })];
     }
 
     // Prices are decoded relative to the catalogue's, so that the changes that it knows keep their exact days.
