@@ -31,7 +31,8 @@ internal sealed class MarkdownPlanner(ProductStockReader stocks, PriceRuleStore 
                         continue;
                     }
 
-                    variants.Add(new ClearedProduct(sent, product, stock, AllowedPrices.FindRules(rules, stock.Category)));
+                    var limits = AllowedPrices.FindRules(rules, stock.Category);
+                    variants.Add(new ClearedProduct(sent, product, stock, limits));
                 }
 
                 planned.AddRange(
