@@ -1,7 +1,6 @@
 using Ecom.Api.Forecasting;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
-using Ecom.Console.PricePlans;
 
 namespace Ecom.Console.Stock;
 

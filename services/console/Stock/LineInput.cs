@@ -1,5 +1,3 @@
-using Ecom.Console.Components;
-
 namespace Ecom.Console.Stock;
 
 /// <summary>The fields of a line that is being written.</summary>

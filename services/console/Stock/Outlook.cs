@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Api.Forecasting;
 
 namespace Ecom.Console.Stock;

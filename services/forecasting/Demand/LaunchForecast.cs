@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Forecasts;
-using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Variants;
 
 namespace Ecom.Forecasting.Demand;

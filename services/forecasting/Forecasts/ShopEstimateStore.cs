@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Algorithms.Inventory;
 using Ecom.Algorithms.Seasons;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -1,5 +1,3 @@
-using Ecom.Forecasting.Launches;
-
 namespace Ecom.Forecasting.Histories;
 
 /// <summary>A launch with the data that its forecast needs.</summary>

@@ -1,8 +1,6 @@
 using Ecom.Algorithms.Forecasting;
-using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
-using Ecom.Forecasting.Suppliers;
 
 namespace Ecom.Forecasting.Histories;
 

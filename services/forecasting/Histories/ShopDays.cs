@@ -1,5 +1,4 @@
 using Ecom.Forecasting.Events;
-using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
 
 namespace Ecom.Forecasting.Histories;

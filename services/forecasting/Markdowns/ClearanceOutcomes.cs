@@ -1,5 +1,3 @@
-using Ecom.Forecasting.PricePlans;
-
 namespace Ecom.Forecasting.Markdowns;
 
 /// <summary>Rounds, adds up and describes the outcomes of a markdown.</summary>

@@ -111,7 +111,6 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
         return TypedResults.Ok(toResponse(plan with { CancelledOn = plans.Today }, plans.Today));
     }
 
-    // The fields that tests and markdowns share.
     /// <summary>Returns the prices to charge. A cancellation returns to the regular price.</summary>
     private static IEnumerable<ScheduledPrice> ListPrices(PriceSchedule product, DateOnly? cancelledOn)
     {
@@ -126,5 +125,6 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
         return steps.Select(step => new ScheduledPrice(product.ProductId, step.FirstDay, step.Price, product.Price));
     }
 
+    // The fields that tests and markdowns share.
     private sealed record AnySchedule : PriceSchedule;
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Ecom.Shops.Cleaning;
 
 namespace Ecom.Forecasting.Prices;

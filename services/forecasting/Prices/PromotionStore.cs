@@ -1,5 +1,4 @@
 using Ecom.Forecasting.Api;
-using Ecom.Shops.Cleaning;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

@@ -1,7 +1,6 @@
 using Ecom.Algorithms.Pricing;
 using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Forecasts;
-using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;

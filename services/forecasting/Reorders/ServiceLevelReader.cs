@@ -1,4 +1,3 @@
-using Ecom.Algorithms.Inventory;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;

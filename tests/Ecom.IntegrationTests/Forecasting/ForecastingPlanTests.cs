@@ -1,4 +1,3 @@
-using Ecom.Api.Forecasting;
 using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;

@@ -6,7 +6,6 @@ using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
-using Ecom.Forecasting.Suppliers;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Forecasting;

@@ -1,12 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ecom.Api.Forecasting;
-using Ecom.Forecasting.BuyingPlans;
-using Ecom.Forecasting.Forecasts;
-using Ecom.Forecasting.Outlooks;
 using Ecom.Forecasting.Pricing;
 using Ecom.Forecasting.Purchasing;
-using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Suppliers;
 
 namespace Ecom.UnitTests.Forecasting;

@@ -5,7 +5,6 @@ using Ecom.Forecasting;
 using Ecom.Forecasting.Backtests;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Histories;
-using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,7 +1,5 @@
 using Ecom.Api.Forecasting;
-using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
-using Ecom.Forecasting.Prices;
 using Ecom.Lab.Evaluate.Forecast;
 using MathNet.Numerics.Distributions;
 

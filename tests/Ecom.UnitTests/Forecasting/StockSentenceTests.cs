@@ -1,12 +1,10 @@
 using System.Globalization;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Ecom.Algorithms.Inventory;
 using Ecom.Api.Forecasting;
 using Ecom.Console.Products;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Reorders;
-using Ecom.Forecasting.Sales;
 
 namespace Ecom.UnitTests.Forecasting;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Events;
-using Ecom.Forecasting.Prices;
 
 namespace Ecom.UnitTests.Forecasting;
 

@@ -3,7 +3,6 @@ using Ecom.Forecasting;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Histories;
-using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Prices.History;
 using Ecom.Forecasting.Sales;

@@ -1,7 +1,5 @@
 using System.Text.Json;
 using Ecom.Api.Forecasting;
-using Ecom.Forecasting.Events;
-using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Prices.History;
 using Ecom.Import.Tables;

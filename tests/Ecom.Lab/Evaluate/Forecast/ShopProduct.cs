@@ -1,8 +1,6 @@
 using Ecom.Api.Forecasting;
-using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Prices.History;
-using Ecom.Forecasting.Suppliers;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Inventory;
 using Ecom.Api.Forecasting;
-using Ecom.Forecasting.Suppliers;
 using Ecom.Lab.Evaluate.Forecast;
 
 namespace Ecom.Lab.Evaluate.Replay;
