@@ -11,21 +11,46 @@ namespace Ecom.Messaging;
 /// <param name="http">A client whose base address is the publishing service.</param>
 public sealed class MessageLog(HttpClient http)
 {
-    /// <summary>Reads the page after a cursor.</summary>
+    private const string AllKinds = "limit=2000&customEvents=true&orderChanges=true";
+
+    /// <summary>
+    /// Reads the pages after a cursor. If the last one has not <see cref="LogPage.CaughtUp"/>, an open transaction
+    /// holds back the rest of the log, and the caller must continue later.
+    /// </summary>
     /// <param name="cursor">The cursor returned by the previous page, or null for the first page.</param>
     /// <param name="cancellation">The cancellation token.</param>
     /// <param name="query">The page size and filters. The default is 2,000 events of all kinds.</param>
     /// <exception cref="HttpRequestException">The service is unreachable or rejects the request.</exception>
-    public Task<LogPage> ReadAsync(
-        string? cursor, CancellationToken cancellation, string query = "limit=2000&customEvents=true&orderChanges=true")
+    public IAsyncEnumerable<LogPage> ReadEventsAsync(
+        string? cursor, CancellationToken cancellation, string query = AllKinds) =>
+        FollowAsync(cursor, next => ReadAsync(next, cancellation, query));
+
+    /// <summary>Reads the newest messages of all products, including those older than the log.</summary>
+    public IAsyncEnumerable<LogPage> ReadProductsAsync(string? cursor, CancellationToken cancellation) =>
+        FollowAsync(
+            cursor, next => GetAsync($"v1/log/products?cursor={Uri.EscapeDataString(next ?? "")}", cancellation));
+
+    /// <summary>Reads a single page of events.</summary>
+    public Task<LogPage> ReadAsync(string? cursor, CancellationToken cancellation, string query = AllKinds)
     {
         var after = cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(cursor)}";
         return GetAsync($"v1/log?{query}{after}", cancellation);
     }
 
-    /// <summary>Reads a page of the newest messages of all products, including those older than the log.</summary>
-    public Task<LogPage> ReadProductsAsync(string? cursor, CancellationToken cancellation) =>
-        GetAsync($"v1/log/products?cursor={Uri.EscapeDataString(cursor ?? "")}", cancellation);
+    private static async IAsyncEnumerable<LogPage> FollowAsync(string? cursor, Func<string?, Task<LogPage>> read)
+    {
+        for (var isCaughtUp = false; !isCaughtUp;)
+        {
+            var page = await read(cursor);
+            if (!page.CaughtUp && page.Next == cursor)
+            {
+                yield break;
+            }
+
+            yield return page;
+            (cursor, isCaughtUp) = (page.Next, page.CaughtUp);
+        }
+    }
 
     private async Task<LogPage> GetAsync(string path, CancellationToken cancellation) =>
         await http.GetFromJsonAsync<LogPage>(path, cancellation)

@@ -34,56 +34,59 @@ internal sealed partial class LogFillJob(
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        while (await fills.ReadAsync(cancellation) is { Stage: not LogFill.Finished } fill)
+        var fill = await fills.ReadAsync(cancellation);
+        if (!fill.Done)
         {
-            if (!fill.Done)
+            await fills.RenewInboxAsync(cancellation);
+        }
+
+        // The queues must exist to receive what follows the last page, and days need the shop's time zone.
+        if (fill.Stage == LogFill.Finished
+            || bus.CheckHealth().Status != BusHealthStatus.Healthy
+            || SharedSettings.Shop.IsPending(services))
+        {
+            return;
+        }
+
+        var log = services.GetRequiredService<MessageLog>();
+        if (fill.Stage == LogFill.Products)
+        {
+            await ReadStageAsync(log.ReadProductsAsync(fill.Cursor, cancellation), LogFill.Events);
+        }
+
+        if (fill.Stage == LogFill.Events)
+        {
+            await ReadStageAsync(log.ReadEventsAsync(fill.Cursor, cancellation, Query), LogFill.Segments);
+        }
+
+        if (fill.Stage == LogFill.Segments)
+        {
+            await foreach (var segments in services.GetRequiredService<SegmentClient>().ReadAsync(cancellation))
             {
+                await sales.WriteAsync([segments], cancellation);
+            }
+
+            await fills.SaveAsync(fill with { Stage = LogFill.Finished }, cancellation);
+            LogDone(fill.Messages);
+        }
+
+        async Task ReadStageAsync(IAsyncEnumerable<LogPage> pages, string nextStage)
+        {
+            await foreach (var page in pages)
+            {
+                Message[] messages = [.. page.Messages.Select(Parse).OfType<Message>()];
+                await WriteAsync(messages, cancellation);
+                fill = fill with
+                {
+                    Stage = page.CaughtUp ? nextStage : fill.Stage,
+                    Cursor = page.CaughtUp ? null : page.Next,
+                    Messages = fill.Messages + page.Messages.Count,
+                    ReachedAt = messages.Max(message => (message.Body as OrderPlaced)?.ReceivedAt) ?? fill.ReachedAt,
+                };
+                await fills.SaveAsync(fill, cancellation);
                 await fills.RenewInboxAsync(cancellation);
             }
-
-            // The queues must exist to receive what follows the last page, and days need the shop's time zone.
-            if (bus.CheckHealth().Status != BusHealthStatus.Healthy || SharedSettings.Shop.IsPending(services))
-            {
-                return;
-            }
-
-            var next = await (fill.Done ? ReadSegmentsAsync(fill, cancellation) : ReadPageAsync(fill, cancellation));
-            if (next == fill)
-            {
-                // An open transaction holds back the rest of the log.
-                return;
-            }
-
-            await fills.SaveAsync(next, cancellation);
         }
-    }
-
-    private async Task<LogFill> ReadPageAsync(LogFill fill, CancellationToken cancellation)
-    {
-        var log = services.GetRequiredService<MessageLog>();
-        var (page, nextStage) = fill.Stage == LogFill.Products
-            ? (await log.ReadProductsAsync(fill.Cursor, cancellation), LogFill.Events)
-            : (await log.ReadAsync(fill.Cursor, cancellation, Query), LogFill.Segments);
-        Message[] messages = [.. page.Messages.Select(Parse).OfType<Message>()];
-        await WriteAsync(messages, cancellation);
-        return fill with
-        {
-            Stage = page.CaughtUp ? nextStage : fill.Stage,
-            Cursor = page.CaughtUp ? null : page.Next,
-            Messages = fill.Messages + page.Messages.Count,
-            ReachedAt = messages.Max(message => (message.Body as OrderPlaced)?.ReceivedAt) ?? fill.ReachedAt,
-        };
-    }
-
-    private async Task<LogFill> ReadSegmentsAsync(LogFill fill, CancellationToken cancellation)
-    {
-        await foreach (var segments in services.GetRequiredService<SegmentClient>().ReadAsync(cancellation))
-        {
-            await sales.WriteAsync([segments], cancellation);
-        }
-
-        LogDone(fill.Messages);
-        return fill with { Stage = LogFill.Finished };
     }
 
     private async Task WriteAsync(Message[] messages, CancellationToken cancellation)

@@ -36,7 +36,6 @@ internal sealed partial class LogFillJob(
     ILogger<LogFillJob> logger) : LeasedJob("log-fill", TimeSpan.FromSeconds(2), leases, logger)
 {
     private const int MaxConcurrency = 64;
-    private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500);
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
@@ -50,32 +49,23 @@ internal sealed partial class LogFillJob(
         var recorder = ActivatorUtilities.CreateInstance<EventWriter>(services, online.WithoutWriting());
         var changes = ActivatorUtilities.CreateInstance<OrderChangeWriter>(services, online.WithoutWriting());
         await generations.MarkLostAsync(cancellation);
-        var cursor = open.Cursor;
-        var isDone = false;
-        while (!isDone)
+        await foreach (var page in log.ReadEventsAsync(open.Cursor, cancellation))
         {
-            var page = await log.ReadAsync(cursor, cancellation);
             await Parallel.ForEachAsync(
                 page.Messages,
                 new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = cancellation },
                 async (message, token) => await (message.Name == nameof(OrderChanged)
                     ? changes.RecordAsync(message.As<OrderChanged>(), token)
                     : RecordAsync(recorder, message, token)));
-            (cursor, isDone) = (page.Next, page.CaughtUp);
-            if (isDone)
+            if (page.CaughtUp)
             {
                 // A rebuild that finished just as this fill started has activated a generation without the fill's data.
                 await generations.MarkLostAsync(cancellation);
+                LogDone(open.Fill);
             }
 
-            await fills.AdvanceAsync(open.Fill, cursor, page.Messages.Count, isDone, cancellation);
-            if (page.Messages.Count == 0 && !isDone)
-            {
-                await Task.Delay(_pause, cancellation);
-            }
+            await fills.AdvanceAsync(open.Fill, page.Next, page.Messages.Count, page.CaughtUp, cancellation);
         }
-
-        LogDone(open.Fill);
     }
 
     private Task RecordAsync(EventWriter recorder, LogMessage message, CancellationToken cancellation)

@@ -61,22 +61,16 @@ internal sealed class ReturnStore
             cancellation);
 
     /// <summary>Returns how far ingestion's log has been read, or null if no reading is due.</summary>
-    public Task<ReturnFill?> FindFillAsync(DateTimeOffset now, CancellationToken cancellation)
-    {
-        const string Sql = """
-            select fill_passes as passes, fill_cursor as cursor from return_state
-            where fill_passes > 0 and coalesce(fill_resumes_at <= @now, true)
-            """;
+    public Task<ReturnFill?> FindFillAsync(CancellationToken cancellation) =>
+        _database.QuerySingleOrDefaultAsync<ReturnFill>(
+            "select fill_cursor as cursor from return_state where fill_passes > 0", null, cancellation);
 
-        return _database.QuerySingleOrDefaultAsync<ReturnFill>(Sql, new { now }, cancellation);
-    }
-
-    public Task SaveFillAsync(ReturnFill fill, DateTimeOffset? resumesAt, CancellationToken cancellation) =>
+    public Task SaveFillAsync(string? cursor, bool isDone, CancellationToken cancellation) =>
         _database.ExecuteAsync(
-            "update return_state set fill_passes = @Passes, fill_cursor = @Cursor, fill_resumes_at = @resumesAt",
-            new { fill.Passes, fill.Cursor, resumesAt },
+            "update return_state set fill_passes = @passes, fill_cursor = @cursor",
+            new { passes = isDone ? 0 : 1, cursor },
             cancellation);
 }
 
-/// <summary>The remaining passes to the end of ingestion's log, and the position in it.</summary>
-internal sealed record ReturnFill(int Passes, string? Cursor);
+/// <summary>The position in ingestion's log, which is null at its start.</summary>
+internal sealed record ReturnFill(string? Cursor);

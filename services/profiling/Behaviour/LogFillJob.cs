@@ -12,42 +12,30 @@ internal sealed class LogFillJob(
     ProductStore products,
     IServiceProvider services,
     IConfiguration configuration,
-    TimeProvider clock,
     Leases leases,
     ILogger<LogFillJob> logger) : LeasedJob("log-fill", TimeSpan.FromSeconds(2), leases, logger)
 {
-    // During a rolling upgrade, replicas of the earlier release still consume events without storing them.
-    private static readonly TimeSpan _secondPassDelay = TimeSpan.FromHours(1);
-
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        while (configuration["Services:Ingestion"] is not null
-            && await store.ReadDueAsync(clock.GetUtcNow(), cancellation) is { } fill)
+        if (configuration["Services:Ingestion"] is null || await store.FindAsync(cancellation) is not { } fill)
         {
-            var log = services.GetRequiredService<MessageLog>();
-            var page = await (fill.Stage is LogFill.Products or LogFill.OnlyProducts
-                ? log.ReadProductsAsync(fill.Cursor, cancellation)
-                : log.ReadAsync(fill.Cursor, cancellation));
-            foreach (var message in page.Messages.Where(
-                one => one.Name == nameof(ProductChanged) && fill.Stage != LogFill.Events))
+            return;
+        }
+
+        var log = services.GetRequiredService<MessageLog>();
+        var isCatalogue = fill.Stage is LogFill.Products or LogFill.OnlyProducts;
+        var nextStage = fill.Stage == LogFill.Products ? new LogFill(LogFill.Events, null) : null;
+        var pages = isCatalogue
+            ? log.ReadProductsAsync(fill.Cursor, cancellation)
+            : log.ReadEventsAsync(fill.Cursor, cancellation);
+        await foreach (var page in pages)
+        {
+            foreach (var message in isCatalogue ? page.Messages : [])
             {
                 await products.SaveAsync(message.As<ProductChanged>(), cancellation);
             }
 
-            var next = (page.CaughtUp, fill.Stage) switch
-            {
-                (false, _) => fill with { Cursor = page.Next },
-                (_, LogFill.Products) => new LogFill(LogFill.Events, null, null),
-                (_, LogFill.Events) =>
-                    new LogFill(LogFill.Rest, page.Next, (clock.GetUtcNow() + _secondPassDelay).UtcDateTime),
-                _ => null,
-            };
-            if (next == fill)
-            {
-                // An open transaction holds back the rest of the log.
-                return;
-            }
-
+            var next = page.CaughtUp ? nextStage : fill with { Cursor = page.Next };
             await store.SaveAsync([.. page.Messages.Select(Parse).OfType<object>()], next, cancellation);
         }
     }

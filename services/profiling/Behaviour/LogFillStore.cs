@@ -47,12 +47,9 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
         {Mark} where {EventStore.IsUsed}
         """;
 
-    /// <summary>Returns the progress, or null if there is nothing to read now.</summary>
-    public Task<LogFill?> ReadDueAsync(DateTimeOffset now, CancellationToken cancellation) =>
-        database.QuerySingleOrDefaultAsync<LogFill>(
-            "select stage, cursor, resume_at as resumeAt from log_fill where resume_at is null or resume_at <= @now",
-            new { now },
-            cancellation);
+    /// <summary>Returns the progress, or null if there is nothing to read.</summary>
+    public Task<LogFill?> FindAsync(CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<LogFill>("select stage, cursor from log_fill", null, cancellation);
 
     /// <summary>Stores the messages of a page and the progress after it, which is null at the end.</summary>
     public async Task SaveAsync(object[] messages, LogFill? next, CancellationToken cancellation)
@@ -76,9 +73,7 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
         }
 
         await connection.ExecuteAsync(
-            next is null
-                ? "delete from log_fill"
-                : "update log_fill set stage = @Stage, cursor = @Cursor, resume_at = @ResumeAt",
+            next is null ? "delete from log_fill" : "update log_fill set stage = @Stage, cursor = @Cursor",
             next,
             cancellation);
         await transaction.CommitAsync(cancellation);
@@ -125,15 +120,11 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
 /// <summary>The progress of reading ingestion's log.</summary>
 /// <param name="Stage">What is being read.</param>
 /// <param name="Cursor">The cursor of the next page, or null for the first.</param>
-/// <param name="ResumeAt">When to continue, or null for now.</param>
-internal sealed record LogFill(string Stage, string? Cursor, DateTime? ResumeAt)
+internal sealed record LogFill(string Stage, string? Cursor)
 {
     public const string Products = "products";
     public const string Events = "events";
 
     /// <summary>The products, with nothing to read after them.</summary>
     public const string OnlyProducts = "only-products";
-
-    /// <summary>What was logged after the first pass.</summary>
-    public const string Rest = "rest";
 }

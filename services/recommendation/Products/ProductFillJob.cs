@@ -19,10 +19,8 @@ internal sealed class ProductFillJob(
             return;
         }
 
-        LogPage? page = null;
-        while (page is not { CaughtUp: true })
+        await foreach (var page in services.GetRequiredService<MessageLog>().ReadProductsAsync(null, cancellation))
         {
-            page = await services.GetRequiredService<MessageLog>().ReadProductsAsync(page?.Next, cancellation);
             foreach (var message in page.Messages)
             {
                 await store.FillDetailsAsync(message.As<ProductChanged>(), cancellation);

@@ -28,10 +28,8 @@ internal sealed partial class CatalogueSource(
 
     private async Task FillAsync(HashSet<string> ids, CancellationToken cancellation)
     {
-        var log = services.GetRequiredService<MessageLog>();
-        for (LogPage? page = null; page is not { CaughtUp: true };)
+        await foreach (var page in services.GetRequiredService<MessageLog>().ReadProductsAsync(null, cancellation))
         {
-            page = await log.ReadProductsAsync(page?.Next, cancellation);
             var products = page.Messages.Select(one => one.As<ProductChanged>());
             foreach (var product in products.Where(one => ids.Contains(one.ProductId)))
             {

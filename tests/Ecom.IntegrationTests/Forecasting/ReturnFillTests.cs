@@ -19,24 +19,19 @@ public sealed class ReturnFillTests(Backends backends, IngestionFixture ingestio
         var (kept, failed) = (new SampleOrder("kept"), new SampleOrder("failed"));
         await SendAsync(kept.Version(0, "aaab"), kept.Refund(1, "aa"), kept.Refund(2, "", new { total = 3 }));
         await SendAsync(failed.Version(0, "a"), failed.Refund(1, "a"));
+        await SendAsync(failed.Refund(2, "a", new { refund_id = "failed-r1", status = "failed" }));
         await using var shop = await RunningForecasting.StartAsync(
             backends, null, ("Services:Ingestion", $"{ingestion.Service.Address}"));
 
-        await shop.Service.Services.GetRequiredService<ReturnStore>().SaveFillAsync(new(2, null), null, default);
-        await FillAsync(passesLeft: 1);
-        Assert.Equal(2, await shop.CountAsync("return_lines"));
-
-        await SendAsync(failed.Refund(2, "a", new { refund_id = "failed-r1", status = "failed" }));
-        await shop.PassAsync(1);
-        await FillAsync(passesLeft: 0);
-        Assert.Equal(1, await shop.CountAsync("return_lines"));
-        Assert.Equal(1, await shop.CountAsync("return_lines where product_id = 'kept-a' and units = 2"));
-
-        Task FillAsync(int passesLeft) => Eventually.BeTrueAsync(async () =>
+        await shop.Service.Services.GetRequiredService<ReturnStore>().SaveFillAsync(null, isDone: false, default);
+        await Eventually.BeTrueAsync(async () =>
         {
             await JobCycle.RunAsync<ReturnFillJob>(shop.Service);
-            return await shop.CountAsync($"return_state where fill_passes = {passesLeft}") == 1;
+            return await shop.CountAsync("return_state where fill_passes = 0") == 1;
         });
+
+        Assert.Equal(1, await shop.CountAsync("return_lines"));
+        Assert.Equal(1, await shop.CountAsync("return_lines where product_id = 'kept-a' and units = 2"));
     }
 
     private async Task SendAsync(params string[] events)

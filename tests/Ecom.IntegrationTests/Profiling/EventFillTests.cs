@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Dapper;
-using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Messaging;
@@ -39,16 +38,12 @@ public sealed class EventFillTests(Backends backends) : EventConditionFixture(ba
             ReceivedAt = Ago(800),
             PartitionKey = "ann",
         };
+        var queued = Acts(Act("ann", ProductAdded, Ago(61), "tea"));
         await RestartServiceAsync(() =>
         {
             _pages.Clear();
-            _pages["1"] = Page("2", true, both, change, Acts(Act("eve", ProductAdded, Ago(70), "tea")));
+            _pages["1"] = Page("2", true, both, change, Acts(Act("eve", ProductAdded, Ago(70), "tea")), queued);
         });
-        await Eventually.BeTrueAsync(async () => await CountAsync("log_fill where stage = 'rest'") == 1);
-
-        // A replica of the earlier release consumed this event during a rolling upgrade.
-        _pages["2"] = Page("3", true, Acts(Act("ann", ProductAdded, Ago(0), "tea")));
-        Advance(61);
         await Eventually.BeTrueAsync(async () => await CountAsync("log_fill") == 0);
         await SettleAsync();
         Assert.Equal("ann", await MatchAsync("""
@@ -58,7 +53,7 @@ public sealed class EventFillTests(Backends backends) : EventConditionFixture(ba
 
         // The earlier release has counted the other two, unless their messages were still in the queue.
         Assert.Equal("ann", await MatchAsync("""events_7d("Product Added") == 1"""));
-        await SendAsync(_pages["2"].Messages[0].As<InteractionsRecorded>());
+        await SendAsync(queued);
         Assert.Equal("ann", await MatchAsync("""events_7d("Product Added") == 2"""));
         Assert.Equal((3, 1), (await CountAsync("events"), await CountAsync("products where cost = 100")));
     }
