@@ -3,7 +3,6 @@ using Ecom.Contracts.Customers;
 using Ecom.Features;
 using Ecom.FeatureStore.Events;
 using Ecom.Messaging;
-using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -11,31 +10,18 @@ using Npgsql;
 namespace Ecom.FeatureStore.Customers;
 
 /// <summary>Keeps customers who object to profiling out of training data: table <c>profiling_consents</c>.</summary>
-internal sealed class ObjectionStore
+internal sealed class ObjectionStore(NpgsqlDataSource database, ErasedIds erased)
+    : ProfilingConsentStore(database, erased, "customer", KeepNewest)
 {
     /// <summary>Ends an insert into the table <c>c</c>.</summary>
-    public const string KeepNewest = """
+    public const string KeepNewest = $"""
         on conflict (customer) do update set granted = excluded.granted, at = excluded.at
-        where excluded.at > c.at or (excluded.at = c.at and not excluded.granted)
+        where {IsNewer}
         """;
 
-    private const int MaxMessages = 256;
-
-    private readonly NpgsqlDataSource _database;
-    private readonly ErasedIds _erased;
-    private readonly MessageBatcher<(string Customer, Consent Consent)> _batcher;
-
-    public ObjectionStore(NpgsqlDataSource database, ErasedIds erased)
-    {
-        _database = database;
-        _erased = erased;
-        _batcher = new(MaxMessages, WriteAsync);
-    }
-
-    /// <summary>Stores a message's profiling consent. Duplicates and message order do not matter.</summary>
     public Task RecordAsync(CustomerIdentified message, CancellationToken cancellation) => Task.WhenAll(
-        message.Consents.Where(consent => consent.Purpose == "profiling")
-            .Select(consent => _batcher.WriteAsync((message.CustomerId, consent), cancellation)));
+        message.Consents.Where(consent => consent.Purpose == Purpose)
+            .Select(consent => SaveAsync(message.CustomerId, consent.Granted, consent.At, cancellation)));
 
     /// <summary>Filters out the rows of customers who object and of their browsers.</summary>
     public async IAsyncEnumerable<TRow> FilterAsync<TRow>(
@@ -77,34 +63,9 @@ internal sealed class ObjectionStore
             EntityKind.Session => Sessions,
             _ => null,
         };
-        return sql is null ? [] : [.. await _database.QueryAsync<string>(sql, null, cancellation, timeoutSeconds: 0)];
+        return sql is null ? [] : [.. await Database.QueryAsync<string>(sql, null, cancellation, timeoutSeconds: 0)];
     }
 
-    private async Task WriteAsync(
-        IReadOnlyList<(string Customer, Consent Consent)> group, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            insert into profiling_consents as c (customer, granted, at)
-            select distinct on (customer) * from unnest(@Customers, @Granted, @At) as stated (customer, granted, at)
-            order by customer, at desc, granted
-            {KeepNewest}
-            """;
-
-        await using var connection = await _database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await WriterLockStore.ShareAsync(connection, cancellation);
-        var merged = await MergedCustomers.FindAsync(connection, group.Select(row => row.Customer), cancellation);
-        group = [.. group.Select(row => (merged.GetValueOrDefault(row.Customer, row.Customer), row.Consent))];
-        var ids = group.Select(row => row.Customer);
-        var erasedIds = await _erased.FindAsync(connection, ids, cancellation);
-        var rows = group.Where(row => !erasedIds.Contains(row.Customer)).ToArray();
-        var columns = new
-        {
-            Customers = Array.ConvertAll(rows, row => row.Customer),
-            Granted = Array.ConvertAll(rows, row => row.Consent.Granted),
-            At = Array.ConvertAll(rows, row => row.Consent.At.UtcDateTime),
-        };
-        await connection.ExecuteAsync(Sql, columns, cancellation);
-        await transaction.CommitAsync(cancellation);
-    }
+    protected override Task LockAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
+        WriterLockStore.ShareAsync(connection, cancellation);
 }

@@ -1,6 +1,5 @@
 using Ecom.Contracts.Customers;
 using Ecom.Messaging;
-using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -8,33 +7,20 @@ using Npgsql;
 namespace Ecom.Recommendation.Visitors;
 
 /// <summary>Stores objections to profiling in the table <c>profiling_consents</c>.</summary>
-internal sealed class ObjectionStore
+internal sealed class ObjectionStore(NpgsqlDataSource database, ErasedIds erased)
+    : ProfilingConsentStore(database, erased, "customer_id", KeepNewest)
 {
     /// <summary>Ends an insert into the table <c>c</c>.</summary>
-    public const string KeepNewest = """
+    public const string KeepNewest = $"""
         on conflict (customer_id) do update set granted = excluded.granted, at = excluded.at, updated_at = now()
-        where excluded.at > c.at or (excluded.at = c.at and not excluded.granted)
+        where {IsNewer}
         """;
 
-    private const int MaxMessages = 256;
+    public static bool IsAboutProfiling(Consent consent) => consent.Purpose == Purpose;
 
-    private readonly NpgsqlDataSource _database;
-    private readonly ErasedIds _erased;
-    private readonly MessageBatcher<(string Customer, Consent Consent)> _groups;
-
-    public ObjectionStore(NpgsqlDataSource database, ErasedIds erased)
-    {
-        _database = database;
-        _erased = erased;
-        _groups = new(MaxMessages, WriteAsync);
-    }
-
-    public static bool IsAboutProfiling(Consent consent) => consent.Purpose == "profiling";
-
-    /// <summary>Stores a message's profiling consents. Duplicates and message order do not affect the result.</summary>
     public Task RecordAsync(CustomerIdentified message, CancellationToken cancellation) => Task.WhenAll(
         message.Consents.Where(IsAboutProfiling)
-            .Select(consent => _groups.WriteAsync((message.CustomerId, consent), cancellation)));
+            .Select(consent => SaveAsync(message.CustomerId, consent.Granted, consent.At, cancellation)));
 
     /// <summary>
     /// Returns the visitors whose objection may have changed. A browser inherits from the customer who signed in last.
@@ -62,38 +48,12 @@ internal sealed class ObjectionStore
             from identities i where updated_at >= @since
             """;
 
-        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var connection = await Database.OpenConnectionAsync(cancellation);
         await using var results = await connection.QueryMultipleAsync(
             $"select clock_timestamp(); {(since is null ? All : Changed)}", new { since }, cancellation);
         var now = await results.ReadSingleAsync<DateTime>();
         return (await results.ReadAsync<(string, bool)>(), now);
     }
 
-    private async Task WriteAsync(
-        IReadOnlyList<(string Customer, Consent Consent)> group, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            insert into profiling_consents as c (customer_id, granted, at)
-            select distinct on (customer) * from unnest(@Customers, @Granted, @At) as stated (customer, granted, at)
-            order by customer, at desc, granted
-            {KeepNewest}
-            """;
-
-        await using var connection = await _database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await ErasureLock.ShareAsync(connection, cancellation);
-        var merged = await MergedCustomers.FindAsync(connection, group.Select(row => row.Customer), cancellation);
-        group = [.. group.Select(row => (merged.GetValueOrDefault(row.Customer, row.Customer), row.Consent))];
-        var ids = group.Select(row => Visitor.Customer(row.Customer));
-        var erasedIds = await _erased.FindAsync(connection, ids, cancellation);
-        var rows = group.Where(row => !erasedIds.Contains(Visitor.Customer(row.Customer))).ToArray();
-        var columns = new
-        {
-            Customers = Array.ConvertAll(rows, row => row.Customer),
-            Granted = Array.ConvertAll(rows, row => row.Consent.Granted),
-            At = Array.ConvertAll(rows, row => row.Consent.At.UtcDateTime),
-        };
-        await connection.ExecuteAsync(Sql, columns, cancellation);
-        await transaction.CommitAsync(cancellation);
-    }
+    protected override string ToStoredId(string customerId) => Visitor.Customer(customerId);
 }
