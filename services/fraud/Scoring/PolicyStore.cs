@@ -24,13 +24,8 @@ internal sealed class PolicyStore(
     }
 
     /// <summary>Returns the active policy.</summary>
-    public async Task<CostPolicy> ReadCurrentAsync(CancellationToken cancellation)
-    {
-        var policy = Read(await database.QuerySingleAsync<string>(Current, null, cancellation));
-
-        // During a rolling upgrade, a replica of the previous release can still activate a policy.
-        return policy.IsLegacy ? await SetPriceAsync(policy.ReviewPrice, cancellation) : policy;
-    }
+    public async Task<CostPolicy> ReadCurrentAsync(CancellationToken cancellation) =>
+        Read(await database.QuerySingleAsync<string>(Current, null, cancellation));
 
     /// <summary>Activates a policy with the configured costs and a new review price.</summary>
     public async Task<CostPolicy> SetPriceAsync(double price, CancellationToken cancellation)

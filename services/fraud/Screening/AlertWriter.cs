@@ -73,7 +73,8 @@ internal sealed class AlertWriter(
             Ring = ring,
             TraceParent = Activity.Current is { Recorded: true } current ? current.Id : null,
         };
-        await LockAsync(connection, suspicion, cancellation);
+        await connection.ExecuteAsync(
+            "select pg_advisory_xact_lock(@key)", new { key = LockStore.GetKey("alerts") }, cancellation);
         var linked = await links.FindAsync(connection, suspicion, GetCounterLinks(decision), cancellation);
         suspicion = linked.Surge is { } code ? suspicion with { DedupBase = AlertKey.ForSurge(code) } : suspicion;
         if (linked.IsSpecific && AlertKey.IsBroad(suspicion.DedupBase))
@@ -128,14 +129,6 @@ internal sealed class AlertWriter(
         Risk = decision.Risk,
         StepUp = decision.StepUp,
     };
-
-    // Replicas of the previous release take only the second lock.
-    private static Task LockAsync(
-        NpgsqlConnection connection, FlaggedPayment suspicion, CancellationToken cancellation) =>
-        connection.ExecuteAsync(
-            "select pg_advisory_xact_lock(@all), pg_advisory_xact_lock(@key)",
-            new { all = LockStore.GetKey("alerts"), key = LockStore.GetKey($"alert:{suspicion.DedupBase}") },
-            cancellation);
 
     // A rule with one of the shop's counters is about the value that it counts per, such as a coupon.
     private CaseLink[] GetCounterLinks(Decision decision)
