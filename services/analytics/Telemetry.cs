@@ -8,5 +8,7 @@ internal static class Telemetry
     private static readonly Meter _meter = new("Ecom.Analytics");
 
     public static readonly Counter<long> WebhookAttempts = _meter.CreateCounter<long>(
-        "ecom.analytics.webhooks.attempts", "{attempt}", "Attempts to send an event to a webhook, by result.");
+        "ecom.analytics.webhooks.attempts",
+        "{attempt}",
+        "Attempts to deliver a webhook. Attributes: `ecom.analytics.result` (delivered, retry, dead).");
 }

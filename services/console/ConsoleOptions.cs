@@ -10,44 +10,42 @@ internal sealed class ConsoleOptions
 {
     public const string Section = "Console";
 
-    /// <summary>Overrides <c>Proxy:PublicUrl</c>, through which it is read.</summary>
+    /// <summary>Overrides <c>Proxy:PublicUrl</c> for the console, whose address cannot have a path.</summary>
     public string? PublicUrl { get; init; }
 
-    /// <summary>The number of full days for which spans and log records are retained. The default is 3.</summary>
+    /// <summary>How many days traces and logs are kept.</summary>
     [Range(1, 90)]
     public int RetentionDays { get; init; } = 3;
 
-    /// <summary>The disk space for spans. Beyond it, the oldest days are deleted early. The default is 1,024.</summary>
+    /// <summary>The disk space for spans. Beyond it, the oldest days are deleted early.</summary>
     [Range(1, 1_000_000)]
     public int MaxTraceMegabytes { get; init; } = 1_024;
 
-    /// <summary>The maximum size of an OTLP request in bytes, after decompression. The default is 4 MiB.</summary>
+    /// <summary>The maximum size of an OTLP request after decompression, in bytes.</summary>
     [Range(1_024, 64 * 1_024 * 1_024)]
     public int MaxOtlpBytes { get; init; } = 4 * 1_024 * 1_024;
 
-    /// <summary>
-    /// The maximum number of spans waiting to be written. Further spans are dropped and counted. The default is 50,000.
-    /// </summary>
+    /// <summary>The number of spans that may wait for the database. Further ones are dropped.</summary>
     [Range(100, 1_000_000)]
     public int QueueLength { get; init; } = 50_000;
 
-    /// <summary>The maximum number of spans written by one statement. The default is 2,000.</summary>
+    /// <summary>The number of spans that one statement writes.</summary>
     [Range(1, 20_000)]
     public int BatchSize { get; init; } = 2_000;
 
-    /// <summary>How long the writer collects spans before it writes them. The default is 250 ms.</summary>
+    /// <summary>How long spans are collected before they are written.</summary>
     [Range(typeof(TimeSpan), "00:00:00.010", "00:00:10")]
     public TimeSpan FlushInterval { get; init; } = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How often an open status page is refreshed. The default is 5 seconds.</summary>
+    /// <summary>How often an open status page is refreshed.</summary>
     [Range(typeof(TimeSpan), "00:00:00.100", "00:01:00")]
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a session lasts after the user's last action. The default is 8 hours.</summary>
+    /// <summary>How long a session lasts after the user's last action.</summary>
     [Range(typeof(TimeSpan), "00:05:00", "7.00:00:00")]
     public TimeSpan SessionLength { get; init; } = TimeSpan.FromHours(8);
 
-    /// <summary>The maximum number of sign-in attempts per IP address per minute. The default is 10.</summary>
+    /// <summary>How many sign-ins one IP address may attempt in a minute.</summary>
     [Range(1, 1_000)]
     public int LoginsPerMinute { get; init; } = 10;
 

@@ -11,11 +11,11 @@ internal static class Telemetry
     private static readonly Meter _meter = new("Ecom.Forecasting");
 
     public static readonly Counter<long> Forecasts = _meter.CreateCounter<long>(
-        "ecom.forecasting.forecasts", "{forecast}", "Forecasts made, by method.");
+        "ecom.forecasting.forecasts", "{forecast}", "Forecasts computed. Attributes: `ecom.method`.");
 
     public static readonly Counter<long> Proposals = _meter.CreateCounter<long>(
-        "ecom.forecasting.proposals", "{proposal}", "Reorder proposals made.");
+        "ecom.forecasting.proposals", "{proposal}", "Reorder proposals created.");
 
     public static readonly Histogram<double> RunDuration = _meter.CreateHistogram<double>(
-        "ecom.forecasting.run.duration", "s", "Time to forecast every product.");
+        "ecom.forecasting.run.duration", "s", "The time to forecast every product.");
 }

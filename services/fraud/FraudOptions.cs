@@ -17,58 +17,56 @@ internal sealed class FraudOptions
     public const string Section = "Fraud";
 
     /// <summary>
-    /// The rules by code, applied at startup. They override or extend the default rules:
-    /// <c>Fraud:Rules:order_at_night:Points</c> changes points, and <c>Fraud:Rules:order_at_night:Enabled</c> turns a
-    /// rule off. A rule that the fraud team has activated or retired is not changed.
+    /// Rules by code, each with <c>When</c>, <c>Points</c> and <c>Group</c> or <c>Weight</c>, <c>Action</c>,
+    /// <c>Text</c> and <c>Enabled</c>. For example, <c>Fraud:Rules:order_at_night:Enabled=false</c> turns a rule off.
+    /// Once your team has changed a rule, this setting only drafts versions of it. The default is the built-in set.
     /// </summary>
     public Dictionary<string, RuleOptions> Rules { get; init; } = DefaultRules.Create();
 
-    /// <summary>The minimum score at which a payment is sent to review. The default is 0.5.</summary>
+    /// <summary>The score from which a payment is held for review.</summary>
     public double ReviewAt { get; init; } = 0.5;
 
-    /// <summary>
-    /// The minimum weight at which a single rule blocks a payment, regardless of its action. The default is 0.9.
-    /// </summary>
+    /// <summary>The weight from which a single rule blocks a payment, whatever its action.</summary>
     public double BlockAt { get; init; } = 0.9;
 
     /// <summary>
-    /// Whether an assessment fails with 503 while Redis is unavailable. By default it returns a degraded decision.
+    /// Whether <c>POST /v1/assess</c> returns 503 while Redis is unavailable, instead of a degraded decision. The
+    /// service is then not ready without Redis.
     /// </summary>
     public bool RequireRedis { get; init; }
 
     /// <summary>
     /// Whether it takes two people to retire or roll back an active rule, and to list a value that can let payments
-    /// pass. The default is false.
+    /// pass.
     /// </summary>
     public bool RequireSecondPerson { get; init; }
 
-    /// <summary>How long an assessment waits for Redis before it goes on without it. The default is 1 second.</summary>
+    /// <summary>
+    /// How long an assessment waits for Redis before it goes on without it. Later ones don't wait until Redis responds
+    /// again.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.010", "00:01:00")]
     public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Payments that are older than this on arrival raise no alert. The default is 30 days.</summary>
+    /// <summary>A payment that is older than this when it arrives raises no alert.</summary>
     [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
     public TimeSpan LateAfter { get; init; } = TimeSpan.FromDays(30);
 
-    /// <summary>
-    /// An imported history is processed once no message of it has arrived for this long. The default is 1.5 seconds.
-    /// </summary>
+    /// <summary>How long an import must have paused before the rest of it is processed.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>
-    /// How long an imported message waits for earlier ones while more keep arriving. The default is 5 seconds.
-    /// </summary>
+    /// <summary>How long an imported message waits for earlier ones while more keep arriving.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan ImportWait { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The time after which an undisputed payment is labelled as genuine. The default is 30 days.</summary>
+    /// <summary>The time after which an undisputed payment counts as genuine.</summary>
     [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
     public TimeSpan LabelMaturity { get; init; } = TimeSpan.FromDays(30);
 
     /// <summary>
-    /// A file with one <c>code,latitude,longitude</c> line per country, such as <c>GB,54.0,-2.5</c>, used to detect
-    /// impossible travel. By default there is no file and travel is not checked.
+    /// A file with lines such as <c>GB,54.0,-2.5</c> (code, latitude, longitude), which rules on impossible travel
+    /// need.
     /// </summary>
     public string? Countries { get; init; }
 
@@ -103,7 +101,7 @@ internal sealed class FraudOptions
     /// <summary>The allowed webhook destinations.</summary>
     public WebhookOptions Webhooks { get; init; } = new();
 
-    /// <summary>The ISO 4217 code of the shop's base currency. The default is <c>Shop:BaseCurrency</c>.</summary>
+    /// <summary>Overrides <c>Shop:BaseCurrency</c> for this service. The default is the shop's.</summary>
     [RegularExpression("^[A-Z]{3}$")]
     public string? BaseCurrency { get; init; }
 }

@@ -13,62 +13,82 @@ internal static class Telemetry
     private static readonly Meter _meter = new("Ecom.Fraud");
 
     public static readonly Counter<long> Decisions = _meter.CreateCounter<long>(
-        "ecom.fraud.decisions", "{payment}", "Payments decided, by decision and by how they arrived first.");
+        "ecom.fraud.decisions",
+        "{payment}",
+        "Payments decided. Attributes: `ecom.fraud.decision` (allow, step_up, review, block), `ecom.fraud.arrival` "
+        + "(bus, request).");
 
     public static readonly Counter<long> Degraded = _meter.CreateCounter<long>(
-        "ecom.fraud.decisions.degraded", "{payment}", "Payments decided with incomplete or no history, by cause.");
+        "ecom.fraud.decisions.degraded",
+        "{payment}",
+        "Payments decided with incomplete or no history. Attributes: `ecom.fraud.cause` (redis_unavailable, "
+        + "rebuilding).");
 
     public static readonly Counter<long> Alerts = _meter.CreateCounter<long>(
-        "ecom.fraud.alerts", "{alert}", "Payments that raised or joined an alert, by decision.");
+        "ecom.fraud.alerts", "{alert}", "Payments that raised or joined an alert. Attributes: `ecom.fraud.decision`.");
 
     public static readonly Counter<long> AlertsPublished = _meter.CreateCounter<long>(
         "ecom.fraud.alerts.published",
         "{alert}",
-        "Events of alerts that the broker confirmed on the exchange fraud.alerts.");
+        "Alert events that RabbitMQ confirmed on the exchange `fraud.alerts`.");
 
     public static readonly Counter<long> WebhookAttempts = _meter.CreateCounter<long>(
-        "ecom.fraud.webhooks.attempts", "{attempt}", "Attempts to send an event to a webhook, by result.");
+        "ecom.fraud.webhooks.attempts",
+        "{attempt}",
+        "Attempts to deliver a webhook. Attributes: `ecom.fraud.result` (delivered, retry, dead).");
 
     public static readonly Histogram<double> AssessDuration = _meter.CreateHistogram<double>(
-        "ecom.fraud.assess.duration", "s", "From a payment's arrival to its decision, waiting for others included.");
+        "ecom.fraud.assess.duration", "s", "The time from a payment's arrival to its decision, including any wait.");
 
     public static readonly Counter<long> IgnoredFields = _meter.CreateCounter<long>(
-        "ecom.fraud.assess.ignored", "{field}", "Unknown fields sent to POST /v1/assess.");
+        "ecom.fraud.assess.ignored",
+        "{field}",
+        "Unknown fields sent to `POST /v1/assess`. Attributes: `ecom.refused`.");
 
     public static readonly Histogram<double> Drift = _meter.CreateHistogram<double>(
         "ecom.fraud.model.drift",
         "1",
-        "Stability index of the newest scores against what the model learnt from.",
+        "The stability index of recent scores against the training data.",
         advice: new() { HistogramBucketBoundaries = [0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5] });
 
     public static readonly Counter<long> Fallbacks = _meter.CreateCounter<long>(
         "ecom.fraud.model.fallbacks", "{payment}", "Payments that rules decided alone although there is a model.");
 
     public static readonly Counter<long> CountedLater = _meter.CreateCounter<long>(
-        "ecom.fraud.decisions.counted_later", "{payment}", "Payments that a job counted because a crash prevented it.");
+        "ecom.fraud.decisions.counted_later",
+        "{payment}",
+        "Payments added to the features late, after a crash or a Redis outage.");
 
     public static readonly Counter<long> LabelsCounted = _meter.CreateCounter<long>(
-        "ecom.fraud.labels.counted", "{label}", "Labels that became events of the online state.");
+        "ecom.fraud.labels.counted", "{label}", "Labels added to the features.");
 
     public static readonly Counter<long> RingChanges = _meter.CreateCounter<long>(
-        "ecom.fraud.rings.changes", "{ring}", "Rings that were formed, grown, merged or split.");
+        "ecom.fraud.rings.changes",
+        "{ring}",
+        "Rings that were formed, grown, merged or split. Attributes: `ecom.fraud.ring.change`.");
 
     public static readonly Counter<long> FullLinks = _meter.CreateCounter<long>(
         "ecom.fraud.rings.full_links",
         "{link}",
-        "Devices, cards and addresses that connected nobody because too many share them.");
+        "Devices, cards and IP addresses that too many customers share to link them. Attributes: "
+        + "`ecom.fraud.ring.link` (device, card, ip).");
 
     public static readonly Counter<long> AlertsMerged = _meter.CreateCounter<long>(
-        "ecom.fraud.alerts.merged", "{alert}", "Open alerts of single customers that were merged into their ring's.");
+        "ecom.fraud.alerts.merged", "{alert}", "Alerts of single customers that were merged into their ring's alert.");
 
     public static readonly Counter<long> ErasedEvents = _meter.CreateCounter<long>(
-        "ecom.fraud.events.refused", "{event}", "Events left out because their customer was erased.");
+        "ecom.fraud.events.refused", "{event}", "Events skipped because their customer was erased.");
 
     private static readonly Counter<long> _bankResults = _meter.CreateCounter<long>(
-        "ecom.fraud.bank_results", "{result}", "Results that arrived after the first decision, by their effect.");
+        "ecom.fraud.bank_results",
+        "{result}",
+        "Results that arrived from the bank after the first decision. Attributes: `ecom.fraud.decision`, "
+        + "`ecom.fraud.result` (changed, unchanged, conflict).");
 
     private static readonly Counter<long> _stepUps = _meter.CreateCounter<long>(
-        "ecom.fraud.step_ups.ended", "{payment}", "Requests for 3-D Secure that got a result.");
+        "ecom.fraud.step_ups.ended",
+        "{payment}",
+        "Requests for 3-D Secure that got a result. Attributes: `ecom.fraud.result` (completed, failed, skipped).");
 
     public static KeyValuePair<string, object?> GetTag(Decision decision) =>
         new("ecom.fraud.decision", decision.StepUp ? "step_up" : decision.Action.ToString().ToLowerInvariant());

@@ -13,130 +13,115 @@ internal sealed partial class IngestionOptions
 
     private const int MaxTraits = 50;
 
-    /// <summary>The maximum size of an event's JSON in bytes. The default is 128 KB.</summary>
+    /// <summary>The maximum size of one event, in bytes of JSON.</summary>
     [Range(1_024, 16 * 1024 * 1024)]
     public int MaxEventBytes { get; init; } = 128 * 1024;
 
-    /// <summary>The maximum size of a request body in bytes. The default is 1 MB.</summary>
+    /// <summary>The maximum size of a request body, in bytes.</summary>
     [Range(1_024, 64 * 1024 * 1024)]
     public int MaxBatchBytes { get; init; } = 1024 * 1024;
 
     /// <summary>
-    /// The maximum number of events or products per request. Libraries may send five times as many. The default is 500.
+    /// The maximum number of events or products in a request. Tracking libraries may send five times as many.
     /// </summary>
     [Range(1, 10_000)]
     public int MaxBatchEvents { get; init; } = 500;
 
-    /// <summary>
-    /// The maximum number of lines in an order or refund. The default is 2,000; more could overflow its sums.
-    /// </summary>
+    /// <summary>The maximum number of lines in an order or refund. More could overflow its sums.</summary>
     [Range(1, 2_000)]
     public int MaxOrderLines { get; init; } = 2_000;
 
-    /// <summary>Overrides <c>Proxy:PublicUrl</c>, through which it is read.</summary>
+    /// <summary>Overrides <c>Proxy:PublicUrl</c> for ingestion.</summary>
     public string? PublicUrl { get; init; }
 
     /// <summary>The settings of all connectors.</summary>
     public ConnectorOptions Connectors { get; init; } = new();
 
-    /// <summary>The maximum nesting depth of an event. The default is 16.</summary>
+    /// <summary>The maximum nesting depth of an event.</summary>
     [Range(4, 64)]
     public int MaxDepth { get; init; } = 16;
 
-    /// <summary>The ISO 4217 code of the shop's base currency. The default is <c>Shop:BaseCurrency</c>.</summary>
+    /// <summary>Overrides <c>Shop:BaseCurrency</c> for this service. The default is the shop's.</summary>
     [RegularExpression("^[A-Z]{3}$")]
     public string? BaseCurrency { get; init; }
 
-    /// <summary>The exchange rates of other currencies, by date. Defaults to <c>Shop:Rates</c>.</summary>
+    /// <summary>Overrides <c>Shop:Rates</c> for this service. The default is the shop's.</summary>
     public IReadOnlyList<CurrencyRate> Rates { get; init; } = [];
 
-    /// <summary>
-    /// The outbox backlog at which new events are rejected with 503. The default is 200,000 messages.
-    /// </summary>
+    /// <summary>The number of messages that may wait for RabbitMQ before new events get 503.</summary>
     [Range(1, 100_000_000)]
     public int MaxBacklog { get; init; } = 200_000;
 
     /// <summary>
-    /// The number of custom event names that are counted separately. Events with further names are still accepted and
-    /// are counted together. The default is 500.
+    /// The number of custom event names that are counted separately. Further names are accepted and counted together.
     /// </summary>
     [Range(1, 10_000)]
     public int MaxEventNames { get; init; } = 500;
 
-    /// <summary>The maximum number of events per transaction. The default is 4,000.</summary>
+    /// <summary>The maximum number of events in one database transaction.</summary>
     [Range(1, 100_000)]
     public int MaxGroupEvents { get; init; } = 4_000;
 
-    /// <summary>
-    /// The maximum number of requests queued for the writer. Further requests get 503. The default is 1,000.
-    /// </summary>
+    /// <summary>The number of requests that may wait to be written before further ones get 503.</summary>
     [Range(1, 100_000)]
     public int MaxWaitingRequests { get; init; } = 1_000;
 
     /// <summary>
-    /// The maximum total bytes of request bodies in flight. Further requests get 503. The default is 64 MB. The parsed
-    /// events need several times as much memory.
+    /// The maximum total bytes of request bodies in flight. Further requests get 503. The parsed events need several
+    /// times as much memory.
     /// </summary>
     [Range(1_024, long.MaxValue)]
     public long MaxBytesInFlight { get; init; } = 64 * 1024 * 1024;
 
-    /// <summary>
-    /// The time allowed for receiving a request's body, after which the response is 408. The default is 30 seconds.
-    /// </summary>
+    /// <summary>The time in which a request body must arrive. Slower requests get 408.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "00:10:00")]
     public TimeSpan BodyTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// The maximum number of open connections, each buffering at most 64 KB. Further connections are closed. The
-    /// default is 4,000.
+    /// The maximum number of open connections, each buffering at most 64 KB. Further connections are closed.
     /// </summary>
     [Range(1, 1_000_000)]
     public int MaxConnections { get; init; } = 4_000;
 
-    /// <summary>The maximum total size of an import's files in bytes. The default is 10 GB.</summary>
+    /// <summary>The maximum total size of an import's files.</summary>
     [Range(1_024, long.MaxValue)]
     public long MaxImportBytes { get; init; } = 10_000_000_000;
 
-    /// <summary>The hours after which the files of an unfinished import are deleted. The default is 24.</summary>
+    /// <summary>How many hours the files of an unfinished import are kept.</summary>
     [Range(1, 720)]
     public int KeepUploadsHours { get; init; } = 24;
 
-    /// <summary>The days that an import's result and rejected rows are retained. The default is 30.</summary>
+    /// <summary>How many days an import's result and rejected rows are kept.</summary>
     [Range(1, 36_500)]
     public int KeepImportsDays { get; init; } = 30;
 
-    /// <summary>
-    /// The number of days for which partitions of the raw log are created in advance. The default is 3.
-    /// </summary>
+    /// <summary>How many days ahead the log's partitions are created.</summary>
     [Range(1, 30)]
     public int PartitionDaysAhead { get; init; } = 3;
 
     /// <summary>
-    /// The days that the raw log and the keys of orders and payments are retained, or 0 for no limit. The default is
-    /// 400. It must be at least <see cref="KeepKeysDays"/> and <see cref="KeepRejectionsDays"/>.
+    /// The days that the raw log and the keys of orders and payments are retained, or 0 for no limit. It must be at
+    /// least <c>KeepKeysDays</c> and <c>KeepRejectionsDays</c>.
     /// </summary>
     [Range(0, 36_500)]
     public int KeepLogDays { get; init; } = 400;
 
     /// <summary>
-    /// The days that a message id is retained for deduplication. An event that is resent later counts as new. The
-    /// default is 30.
+    /// How many days message ids are kept, except those of imports. An event that is sent again later counts as new.
     /// </summary>
     [Range(1, 36_500)]
     public int KeepKeysDays { get; init; } = 30;
 
-    /// <summary>The days that rejected events are retained for correction and replay. The default is 90.</summary>
+    /// <summary>How many days rejected events are kept.</summary>
     [Range(1, 36_500)]
     public int KeepRejectionsDays { get; init; } = 90;
 
     /// <summary>
-    /// The names of the custom traits to store from identify events, for example "loyalty_level". Empty by default.
+    /// Up to 50 traits of your own to store from <c>identify</c> events, such as <c>loyalty_level</c>.
     /// </summary>
     public IReadOnlyList<string> Traits { get; init; } = [];
 
-    /// <summary>
-    /// How long a customer's new key waits before ids are merged because of it. The default is 3 seconds.
-    /// </summary>
+    /// <summary>How long a new key waits before customers are merged because of it.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "365.00:00:00")]
     public TimeSpan MatchDelay { get; init; } = TimeSpan.FromSeconds(3);
 

@@ -9,16 +9,18 @@ internal static class IngestionTelemetry
     private static readonly Meter _meter = new("Ecom.Ingestion");
 
     private static readonly Counter<long> _events = _meter.CreateCounter<long>(
-        "ecom.ingestion.events", "{event}", "Events received, by outcome and, if rejected, reason.");
+        "ecom.ingestion.events",
+        "{event}",
+        "Events received. Attributes: `ecom.outcome` (accepted, duplicate, rejected), `ecom.reason`.");
 
     private static readonly Histogram<long> _groupEvents = _meter.CreateHistogram<long>(
-        "ecom.ingestion.group.events", "{event}", "Events that were written in one transaction.");
+        "ecom.ingestion.group.events", "{event}", "Events in one transaction.");
 
     private static readonly Histogram<long> _groupRequests = _meter.CreateHistogram<long>(
         "ecom.ingestion.group.requests", "{request}", "Requests that shared one transaction.");
 
     private static readonly Histogram<double> _commit = _meter.CreateHistogram<double>(
-        "ecom.ingestion.commit.duration", "s", "Time to write one transaction.");
+        "ecom.ingestion.commit.duration", "s", "The time to write one transaction.");
 
     public static void Received(IReadOnlyList<EventOutcome> outcomes)
     {

@@ -11,19 +11,27 @@ internal static class Telemetry
     private static readonly Meter _meter = new("Ecom.Profiling");
 
     private static readonly Counter<long> _destinationChanges = _meter.CreateCounter<long>(
-        "ecom.profiling.destinations.changes", "{contact}", "Changes exchanged with destinations, by result.");
+        "ecom.profiling.destinations.changes",
+        "{contact}",
+        "Changes exchanged with destinations. Attributes: `ecom.profiling.result` (added, removed, updated, "
+        + "erased, withdrawn).");
 
     public static readonly Gauge<long> FailingDestinations = _meter.CreateGauge<long>(
-        "ecom.profiling.destinations.failing", "{destination}", "Destinations that need attention.");
+        "ecom.profiling.destinations.failing",
+        "{destination}",
+        "Destinations that fail, have a rejected key, or are paused with pending erasures. Aggregate it with "
+        + "`max`.");
 
     public static readonly Counter<long> Profiles = _meter.CreateCounter<long>(
         "ecom.profiling.profiles", "{profile}", "Profiles updated.");
 
     public static readonly Counter<long> WebhookAttempts = _meter.CreateCounter<long>(
-        "ecom.profiling.webhooks.attempts", "{attempt}", "Attempts to send an event to a webhook, by result.");
+        "ecom.profiling.webhooks.attempts",
+        "{attempt}",
+        "Attempts to deliver a webhook. Attributes: `ecom.profiling.result` (delivered, retry, dead).");
 
     public static readonly Histogram<double> MineDuration = _meter.CreateHistogram<double>(
-        "ecom.profiling.mine.duration", "s", "Time to mine the rules.");
+        "ecom.profiling.mine.duration", "s", "The time to mine the association rules.");
 
     public static void CountDestinationChanges(string result, int count) =>
         _destinationChanges.Add(count, new KeyValuePair<string, object?>("ecom.profiling.result", result));

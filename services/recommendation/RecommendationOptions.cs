@@ -13,75 +13,74 @@ internal sealed class RecommendationOptions
 
     /// <summary>
     /// The number of products stored in a customer's list. It exceeds the number shown, because purchased and sold-out
-    /// products are removed. Default 100.
+    /// products are removed.
     /// </summary>
     [Range(10, 500)]
     public int ListLength { get; init; } = 100;
 
-    /// <summary>The number of similar products stored for each product. Default 50.</summary>
+    /// <summary>The number of similar products that are stored for each product.</summary>
     [Range(5, 500)]
     public int SimilarLength { get; init; } = 50;
 
-    /// <summary>The maximum number of products in a response. Default 50.</summary>
+    /// <summary>The maximum number of products in a response.</summary>
     [Range(1, 200)]
     [FormerName("LongestAnswer")]
     public int MaxProductsPerResponse { get; init; } = 50;
 
-    /// <summary>The number of most recent products that make up a visitor's session. Default 20.</summary>
+    /// <summary>The number of recent products that form a visitor's session.</summary>
     [Range(1, 100)]
     public int SessionLength { get; init; } = 20;
 
-    /// <summary>How long a session is retained after its last event. Default 7 days.</summary>
+    /// <summary>How long a session is kept after its last event, and how long searches are kept.</summary>
     [Range(typeof(TimeSpan), "00:10:00", "90.00:00:00")]
     public TimeSpan SessionLifetime { get; init; } = TimeSpan.FromDays(7);
 
-    /// <summary>
-    /// How long an import must be idle before the lists of imported visitors are built. Default 3 seconds.
-    /// </summary>
+    /// <summary>How long an import must have paused before the lists of its visitors are computed.</summary>
     [Range(typeof(TimeSpan), "00:00:00.1", "00:05:00")]
     public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>The timeout for Redis reads, after which a response is served from memory. Default 250 ms.</summary>
+    /// <summary>
+    /// How long a request waits for Redis before it gets a <c>degraded</c> response from memory, which holds popular
+    /// products and the last lists of a few thousand visitors.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.01", "00:01:00")]
     [FormerName("RedisPatience")]
     public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The number of days, ending at the newest event, that popularity is computed over. Default 28.</summary>
+    /// <summary>The number of days, ending at the newest event, that popularity is computed over.</summary>
     [Range(1, 365)]
     public int PopularDays { get; init; } = 28;
 
-    /// <summary>The number of days that a product counts as a new arrival. Default 30.</summary>
+    /// <summary>How many days a product counts as a new arrival.</summary>
     [Range(1, 365)]
     public int NewArrivalDays { get; init; } = 30;
 
-    /// <summary>The interval for recomputing popular and trending products. Default 10 seconds.</summary>
+    /// <summary>How often popular and trending products are recounted.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
     public TimeSpan PopularInterval { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The interval for recomputing each segment's popular products. Default 1 minute.</summary>
+    /// <summary>How often the popular products of each segment are recounted.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
     public TimeSpan SegmentInterval { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>
-    /// The number of days of baskets, ending at the newest, that co-purchases are counted over. Default 365.
-    /// </summary>
+    /// <summary>The number of days of baskets, ending at the newest, that co-purchases are counted over.</summary>
     [Range(1, 365)]
     public int TogetherDays { get; init; } = 365;
 
-    /// <summary>The number of baskets that two products must share to count as bought together. Default 3.</summary>
+    /// <summary>How many baskets two products must share to count as bought together.</summary>
     [Range(2, 10_000)]
     public int TogetherMinBaskets { get; init; } = 3;
 
-    /// <summary>The interval for recounting co-purchases while there are new baskets. Default 5 minutes.</summary>
+    /// <summary>How often products bought together are recounted while orders arrive or groups change.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
     public TimeSpan TogetherInterval { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>Age at which all lists are rebuilt with the same model. Default 6 hours.</summary>
+    /// <summary>How often all lists are recomputed with the same model.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "30.00:00:00")]
     public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromHours(6);
 
     /// <summary>
-    /// Whether products that the customer bought are excluded. Default true. The source buy-again ignores it.
+    /// Whether products that the customer has bought are excluded. The source <c>buy-again</c> ignores it.
     /// </summary>
     [FormerName("LeaveOutBought")]
     public bool ExcludeBought { get; init; } = true;
@@ -93,30 +92,27 @@ internal sealed class RecommendationOptions
     [ValidateObjectMembers]
     public InterestWeights Weights { get; init; } = new();
 
-    /// <summary>How long after a reaction to a response an order is attributed to it. Default 7 days.</summary>
+    /// <summary>How long after a visitor's reaction to a recommendation an order is attributed to it.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "60.00:00:00")]
     public TimeSpan AttributionWindow { get; init; } = TimeSpan.FromDays(7);
 
-    /// <summary>
-    /// How long a cart or order event waits for a preceding click that may arrive late. Default 10 seconds.
-    /// </summary>
+    /// <summary>How long a cart or order waits for a click that may arrive after it.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     [FormerName("OutcomePatience")]
     public TimeSpan AttributionDelay { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The latency inside the service above which a response counts as slow. Default 50 ms.</summary>
+    /// <summary>A response that takes longer inside the service counts as slow.</summary>
     [Range(typeof(TimeSpan), "00:00:00.001", "00:01:00")]
     [FormerName("SlowAnswer")]
     public TimeSpan SlowResponseThreshold { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How long to wait after the end of an hour for its clicks to arrive. Default 30 minutes.</summary>
+    /// <summary>How long after the end of an hour its click rate is measured.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
     public TimeSpan MeasureDelay { get; init; } = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// The number of responses needed to measure a model's quality. A measurement with fewer is published after a day.
-    /// Default 2,000, which gives a relative standard deviation of 4 % at 10 products per response and a 3 % click
-    /// rate.
+    /// The number of responses in one measurement of a model's quality. Fewer are reported after a day. With 10
+    /// products each and a click rate of 3 %, 2,000 responses give a relative standard deviation of 4 %.
     /// </summary>
     [Range(1, 10_000_000)]
     [FormerName("MeasuredAnswers")]
@@ -124,15 +120,18 @@ internal sealed class RecommendationOptions
 
     /// <summary>
     /// The number of responses per second and replica that are stored for a week with all their candidates, for
-    /// simulating rules. Default 5.
+    /// simulating rules.
     /// </summary>
     [Range(0, 1_000)]
     public int SamplesPerSecond { get; init; } = 5;
 
-    /// <summary>Whether responses are published as RecommendationsServed. Default true.</summary>
+    /// <summary>
+    /// Whether responses are published as <c>RecommendationsServed</c>. Ecom itself does not need the message, so turn
+    /// it off to save CPU time unless your own program reads it.
+    /// </summary>
     public bool PublishResponses { get; init; } = true;
 
-    /// <summary>The number of days that placement metrics are retained. Default 400.</summary>
+    /// <summary>How many days the metrics of placements are kept.</summary>
     [Range(8, 3_650)]
     public int MetricDays { get; init; } = 400;
 
@@ -156,23 +155,26 @@ internal sealed class RecommendationOptions
 /// </summary>
 internal sealed class InterestWeights
 {
-    /// <summary>The weight of a view. Default 1.</summary>
+    /// <summary>
+    /// The weight of a view in a visitor's history. A product's strongest signal counts, and weights that a model has
+    /// learnt take precedence.
+    /// </summary>
     [Range(0.001, 1_000)]
     public float Seen { get; init; } = 1;
 
-    /// <summary>The weight of a wishlist entry. Default 2.</summary>
+    /// <summary>The weight of adding a product to a wish list.</summary>
     [Range(0.001, 1_000)]
     public float Wished { get; init; } = 2;
 
-    /// <summary>The weight of a cart addition. Default 3.</summary>
+    /// <summary>The weight of adding a product to the cart.</summary>
     [Range(0.001, 1_000)]
     public float Carted { get; init; } = 3;
 
-    /// <summary>The weight of a rating of 3 or more. Lower ratings are dislikes. Default 4.</summary>
+    /// <summary>The weight of a rating of 3 or more. Lower ratings are dislikes.</summary>
     [Range(0.001, 1_000)]
     public float Rated { get; init; } = 4;
 
-    /// <summary>The weight of a purchase. Default 5.</summary>
+    /// <summary>The weight of a purchase.</summary>
     [Range(0.001, 1_000)]
     public float Bought { get; init; } = 5;
 

@@ -8,21 +8,26 @@ internal sealed class TrainingOptions
 {
     public const string Section = "Training";
 
-    /// <summary>Whether a version that passes its gate becomes champion automatically. Default true.</summary>
+    /// <summary>
+    /// Whether a version that passes the promotion gate becomes champion without a person's approval.
+    /// </summary>
     public bool AutoPromote { get; init; } = true;
 
     /// <summary>
-    /// Threads of a training process; they never change its result. Default half of the cores, at least 1.
+    /// The number of threads in a training process. It never changes the result. The default is half of the cores.
     /// </summary>
     [Range(1, 256)]
     public int Threads { get; init; } = Math.Max(1, Environment.ProcessorCount / 2);
 
-    /// <summary>Whether a training process yields the processor to other processes. Default true.</summary>
+    /// <summary>
+    /// Whether a training process yields to other processes. It then gets about a tenth of its share of a busy
+    /// processor.
+    /// </summary>
     public bool LowPriority { get; init; } = true;
 
     /// <summary>
-    /// The timeout after which a run is killed and fails. Default 4 hours, because a <c>vae</c> run fits twice, each
-    /// fit takes up to half an hour on a million interactions, and its champion may need another.
+    /// A run that takes longer is stopped and fails. A <c>vae</c> run needs up to three fits of half an hour for a
+    /// million interactions.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:01", "2.00:00:00")]
     [FormerName("RunLimit")]
@@ -30,7 +35,7 @@ internal sealed class TrainingOptions
 
     /// <summary>
     /// The memory limit of a training process, in MiB. A run that is predicted to need more is rejected. The memory of
-    /// the machine or container is also a limit. Default 2,048.
+    /// the machine or container is also a limit.
     /// </summary>
     [Range(64, 1_048_576)]
     public int MemoryLimitMegabytes { get; init; } = 2_048;
@@ -38,7 +43,9 @@ internal sealed class TrainingOptions
     /// <summary>The smaller of the configured limit and the memory of the machine or container, in MiB.</summary>
     public int MemoryLimit => (int)Math.Min(MemoryLimitMegabytes, MachineMegabytes);
 
-    /// <summary>The maximum number of concurrent runs per replica, each for a different model. Default 2.</summary>
+    /// <summary>
+    /// How many models a replica trains concurrently, if their limits fit into half of the machine's memory.
+    /// </summary>
     [Range(1, 16)]
     [FormerName("RunsAtOnce")]
     public int MaxConcurrentRuns { get; init; } = 2;
@@ -49,39 +56,32 @@ internal sealed class TrainingOptions
     public int RunsThatFit => (int)Math.Clamp(MachineMegabytes / 2 / MemoryLimitMegabytes, 1, MaxConcurrentRuns);
 
     /// <summary>
-    /// The folder of the libtorch files for deep models. The default is null, which uses <c>torch</c> next to the
-    /// program or else downloads them into the checkout.
+    /// The folder that contains libtorch, for <c>vae</c> and <c>ncf</c>. Without it, <c>torch</c> next to the program
+    /// is used, or the library is downloaded into the checkout.
     /// </summary>
     public string? TorchPath { get; init; }
 
-    /// <summary>The polling interval for queued runs. Default 1 second.</summary>
+    /// <summary>How often the service checks for queued runs.</summary>
     [Range(typeof(TimeSpan), "00:00:00.050", "00:05:00")]
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Time after which a dead replica's run may be taken over. Default 15 seconds.</summary>
+    /// <summary>The time after which another replica takes over a crashed replica's run.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "00:10:00")]
     public TimeSpan LeaseDuration { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>The maximum number of times that a run is started if its owners crash. Default 3.</summary>
+    /// <summary>How often a run is started if its replica crashes.</summary>
     [Range(1, 100)]
     public int Attempts { get; init; } = 3;
 
-    /// <summary>
-    /// The minimum amount by which a challenger's metric must exceed the champion's. The default of 0 accepts any gain.
-    /// </summary>
+    /// <summary>How much a challenger's metric must exceed the champion's.</summary>
     [Range(0.0, 1.0)]
     public double MinimumGain { get; init; }
 
-    /// <summary>
-    /// The minimum time after a model's last run before drift or poor outcomes start another. Default 1 hour.
-    /// </summary>
+    /// <summary>The minimum time between runs of a model that drift or poor quality triggers.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "30.00:00:00")]
     public TimeSpan RetrainPause { get; init; } = TimeSpan.FromHours(1);
 
-    /// <summary>
-    /// The time after its last successful training at which a champion is retrained, by model. Zero means never. The
-    /// default is 1 day for recommendation and fraud, and 7 days for segments, purchases and ratings.
-    /// </summary>
+    /// <summary>For each model, the age at which it is retrained. <c>00:00:00</c> means never.</summary>
     public IReadOnlyDictionary<string, TimeSpan> RetrainAfter { get; init; } = new Dictionary<string, TimeSpan>
     {
         ["recommendation"] = TimeSpan.FromDays(1),
@@ -91,51 +91,46 @@ internal sealed class TrainingOptions
         ["fraud"] = TimeSpan.FromDays(1),
     };
 
-    /// <summary>
-    /// The number of new rows since a champion was last trained that triggers retraining, by model. Default none.
-    /// </summary>
+    /// <summary>For each model, the number of new rows at which it is retrained.</summary>
     public IReadOnlyDictionary<string, int> RetrainAtNewRows { get; init; } = new Dictionary<string, int>();
 
-    /// <summary>Whether the first recommendation model is trained once live events suffice. Default true.</summary>
+    /// <summary>Whether the first recommendation model is trained once live events suffice.</summary>
     public bool TrainFirstModel { get; init; } = true;
 
-    /// <summary>The interval between checks for models to retrain. Default 5 minutes.</summary>
+    /// <summary>How often the service checks whether a model needs retraining or a drift check.</summary>
     [Range(typeof(TimeSpan), "00:00:00.050", "1.00:00:00")]
     [FormerName("RetrainCheck")]
     public TimeSpan RetrainCheckInterval { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>Whether a failed data check stops its run. Default true.</summary>
+    /// <summary>Whether a failed data check stops its run.</summary>
     public bool EnforceDataChecks { get; init; } = true;
 
-    /// <summary>How long scheduled retraining waits after a data check has stopped a run. Default 6 hours.</summary>
+    /// <summary>How long scheduled retraining waits after a data check has stopped a run.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "30.00:00:00")]
     public TimeSpan DataCheckPause { get; init; } = TimeSpan.FromHours(6);
 
-    /// <summary>The interval between a model's drift checks. Zero means never. Default 6 hours.</summary>
+    /// <summary>The time between a model's drift checks. <c>00:00:00</c> means never.</summary>
     [Range(typeof(TimeSpan), "00:00:00", "30.00:00:00")]
     public TimeSpan DriftCheckInterval { get; init; } = TimeSpan.FromHours(6);
 
-    /// <summary>The amount by which a stability index must exceed what chance explains. Default 0.1.</summary>
+    /// <summary>How far a population stability index must exceed what chance explains.</summary>
     [Range(0.0, 100.0)]
     public double MinDrift { get; init; } = 0.1;
 
     /// <summary>
-    /// Lowest acceptable live value by metric name (highest, for the metrics of <see cref="LowerIsBetter"/>).
-    /// A metric without an entry is compared with its own past. Default none.
+    /// For each metric, the worst acceptable live value. Other metrics are compared with their own past.
     /// </summary>
     public IReadOnlyDictionary<string, double> QualityFloors { get; init; } = new Dictionary<string, double>();
 
-    /// <summary>The relative loss against its own history at which a metric counts as degraded. Default 0.2.</summary>
+    /// <summary>The relative drop from which a metric counts as degraded.</summary>
     [Range(0.0, 1.0)]
     public double QualityTolerance { get; init; } = 0.2;
 
-    /// <summary>The minimum number of outcomes for a measurement to be evaluated. Default 100.</summary>
+    /// <summary>The number of outcomes that a live measurement needs before it is evaluated.</summary>
     [Range(1, int.MaxValue)]
     public int MinimumOutcomes { get; init; } = 100;
 
-    /// <summary>
-    /// The error metrics, for which lower is better. Default brier, logLoss, ece, top2%error, mae, rmse, mape, wape.
-    /// </summary>
+    /// <summary>The metrics for which a lower value is better.</summary>
     public IReadOnlyList<string> LowerIsBetter { get; init; } =
         ["brier", "logLoss", "ece", "top2%error", "mae", "rmse", "mape", "wape"];
 
@@ -147,7 +142,7 @@ internal sealed class StorageOptions
 {
     public const string Section = "Storage";
 
-    /// <summary>This replica's directory for cached artefacts and work in progress.</summary>
+    /// <summary>The folder in which a replica caches model files. Replicas need not share it.</summary>
     [Required]
     public required string Path { get; init; }
 }

@@ -10,49 +10,46 @@ public sealed class MessagingOptions
     public const string Section = "Messaging";
 
     /// <summary>
-    /// The queues that must exist and be bound before the outbox publishes. Empty by default; ingestion sets its own.
+    /// The queues that must exist before the service publishes. The files in <c>deploy/helm/settings</c> set them.
     /// </summary>
     public IReadOnlyList<string> Subscribers { get; set; } = [];
 
-    /// <summary>
-    /// The number of workers that publish an outbox backlog, in batches of 256 messages. The default is 2.
-    /// </summary>
+    /// <summary>The number of workers that publish from the outbox, each 256 messages at a time.</summary>
     [Range(1, 8)]
     public int RelayWorkers { get; init; } = 2;
 
-    /// <summary>The number of messages handled concurrently on each queue. The default is 8.</summary>
+    /// <summary>The number of messages that are handled concurrently on each queue.</summary>
     [Range(1, 256)]
     public int ConcurrentMessages { get; init; } = 8;
 
     /// <summary>
-    /// The number of messages handled concurrently on the queue of a batching consumer. The default is 64.
+    /// The number of messages that are handled concurrently by a consumer that writes in batches. Consumers of payments
+    /// take four times as many.
     /// </summary>
     [Range(1, 1_000)]
     [FormerName("GatheredMessages")]
     public int ConcurrentBatchedMessages { get; init; } = 64;
 
-    /// <summary>The number of messages prefetched on each queue. The default is 16.</summary>
+    /// <summary>The number of messages that are fetched ahead on each queue.</summary>
     [Range(1, 1_000)]
     public ushort Prefetch { get; init; } = 16;
 
     /// <summary>
-    /// How long a queue may have no consumer, while the broker is reachable, before the bus is restarted. The default
-    /// is 30 seconds.
+    /// How long a queue may have no consumer, while the broker is reachable, before the bus is restarted.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
     [FormerName("ConsumerPatience")]
     public TimeSpan MissingConsumerTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// The delays before each in-memory retry, during which the message occupies a prefetch slot. Null means 0.1, 0.5
-    /// and 2 seconds.
+    /// The delays of the retries in memory. The message occupies a prefetch slot meanwhile. The default is 0.1 s, 0.5
+    /// s, 2 s.
     /// </summary>
     public IReadOnlyList<TimeSpan>? RetryDelays { get; set; }
 
     /// <summary>
-    /// The delays before redelivering a message that still fails after the in-memory retries. It waits in the broker so
-    /// that other messages proceed, and is parked after the last delay. Null means 10 seconds, 1 minute, 10 minutes and
-    /// 1 hour, which outlasts a one-hour outage.
+    /// The delays of the retries through RabbitMQ. After the last one, the message is parked. The default is 10 s, 1
+    /// min, 10 min, 1 h.
     /// </summary>
     public IReadOnlyList<TimeSpan>? LaterRetryDelays { get; set; }
 

@@ -14,10 +14,10 @@ public sealed class OutboxMonitor(Outbox outbox, ILogger<OutboxMonitor> logger)
     private static readonly Meter _meter = new("Ecom.Messaging");
 
     private static readonly Gauge<long> _backlog = _meter.CreateGauge<long>(
-        "ecom.outbox.backlog", "{message}", "Messages that wait in the outbox.");
+        "ecom.outbox.backlog", "{message}", "Messages waiting in the outbox.");
 
     private static readonly Gauge<double> _oldestAge = _meter.CreateGauge<double>(
-        "ecom.outbox.oldest_age", "s", "Age of the oldest message in the outbox.");
+        "ecom.outbox.oldest_age", "s", "The age of the oldest message in the outbox, in seconds.");
 
     private long _rows;
 

@@ -14,12 +14,14 @@ internal sealed class QueueMetrics
             "ecom.queue.messages",
             () => _lengths.Select(queue => Measure(queue.Key, queue.Value)),
             "{message}",
-            "Messages that wait in a queue. Every replica reports the same queue.");
+            "Messages that wait in a queue or retry queue. A bundle counts as one, and prefetched messages don't "
+            + "count. Attributes: `messaging.destination.name`.");
         meter.CreateObservableGauge(
             "ecom.queue.in_flight",
             () => queues.Names.Select(queue => Measure(queue, held.Count(queue))),
             "{message}",
-            "Messages that this replica is handling.");
+            "Messages that this replica is handling, including each message of a bundle. Attributes: "
+            + "`messaging.destination.name`.");
     }
 
     /// <summary>Replaces all lengths. A queue that could not be read has no value, instead of an old one.</summary>

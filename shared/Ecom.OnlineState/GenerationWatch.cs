@@ -22,7 +22,7 @@ public sealed partial class GenerationWatch(
 {
     private static readonly Meter _meter = new("Ecom.Redis");
     private static readonly Counter<long> _losses = _meter.CreateCounter<long>(
-        "ecom.redis.losses", "{loss}", "Times that online state in Redis was lost and had to be rebuilt.");
+        "ecom.redis.losses", "{loss}", "Redis restarts and losses, as seen by the feature store and fraud.");
 
     /// <summary>Raised on the replica that detects a loss.</summary>
     internal event Action? Lost;

@@ -17,60 +17,57 @@ public sealed partial class ShopOptions
     private const int MaxUrlLength = 500;
 
     /// <summary>
-    /// A JSON file with the same settings, whose changes ingestion stores within two seconds. Values in the
-    /// configuration take precedence.
+    /// A JSON file with these settings, whose changes ingestion stores within two seconds. <c>./ecom up</c> sets it.
     /// </summary>
     public string? Path { get; init; }
 
-    /// <summary>The name of the shop. Empty by default.</summary>
+    /// <summary>The shop's name.</summary>
     public string Name { get; init; } = "";
 
     /// <summary>
-    /// The ISO 3166 code of the shop's main market, for example <c>DE</c>. Forecasts use its public holidays. Empty by
-    /// default.
+    /// The ISO 3166 code of the main country, such as <c>DE</c>. Its public holidays count in forecasts.
     /// </summary>
     public string Country { get; init; } = "";
 
-    /// <summary>IANA name of the shop's time zone, for example <c>Europe/Berlin</c>. Default <c>UTC</c>.</summary>
+    /// <summary>The IANA name of the shop's time zone, such as <c>Europe/Berlin</c>.</summary>
     public string TimeZone { get; init; } = "UTC";
 
-    /// <summary>ISO 4217 code of the currency that all amounts are converted to. Default <c>GBP</c>.</summary>
+    /// <summary>The ISO 4217 code of the currency that all amounts are converted to.</summary>
     public string BaseCurrency { get; set; } = "GBP";
 
-    /// <summary>
-    /// Languages of the shop's pages, the main one first, for example <c>de</c> or <c>de-AT</c>. Default: none.
-    /// </summary>
+    /// <summary>The languages of the shop's pages, the main one first, such as <c>de</c> or <c>de-AT</c>.</summary>
     public IReadOnlyList<string> Languages { get; init; } = [];
 
     /// <summary>
-    /// The exchange rates of other currencies, by date. Empty by default, so only the base currency is accepted.
+    /// Exchange rates. Each item has a <c>Currency</c>, a <c>Rate</c> in base currency for one unit, and optionally a
+    /// first day, <c>From</c>. Without rates, only the base currency is accepted.
     /// </summary>
     public IReadOnlyList<CurrencyRate> Rates { get; init; } = [];
 
-    /// <summary>
-    /// The names of the custom events that features and fraud rules count per customer, for example <c>Newsletter
-    /// Signed Up</c>. Empty by default.
-    /// </summary>
+    /// <summary>Up to 20 custom events that features and fraud rules count for each customer.</summary>
     public IReadOnlyList<string> Events { get; init; } = [];
 
     /// <summary>
-    /// Whether the day and month of birth are stored. By default they are not. False also deletes them from profiles.
+    /// With <c>true</c>, the day and month of birth are stored for birthday audiences. With <c>false</c>, they are
+    /// deleted from profiles.
     /// </summary>
     public bool? StoreBirthdays { get; init; }
 
-    /// <summary>Whether names, addresses and phone numbers are stored. False also deletes them.</summary>
+    /// <summary>With <c>true</c>, contact details are stored. With <c>false</c>, they are deleted.</summary>
     public bool? StoreContacts { get; init; }
 
-    /// <summary>The address of an order in the shop's admin pages, with {id} for its number.</summary>
+    /// <summary>The address of an order in your shop's admin pages, with <c>{id}</c> for its number.</summary>
     public string? OrderUrl { get; init; }
 
-    /// <summary>The address of a customer in the shop's admin pages, with {id} for their id.</summary>
+    /// <summary>The address of a customer there, with <c>{id}</c> for their id.</summary>
     public string? CustomerUrl { get; init; }
 
-    /// <summary>Whether the catalogue's prices include tax. By default, this is inferred from orders.</summary>
+    /// <summary>Whether the catalogue's prices include tax. Without it, this is inferred from orders.</summary>
     public bool? PricesIncludeTax { get; init; }
 
-    /// <summary>The tax rate of orders and products that state none, for example 0.19. Default: none.</summary>
+    /// <summary>
+    /// The tax rate of orders and products that state none, such as <c>0.19</c>. It needs <c>Shop:PricesIncludeTax</c>.
+    /// </summary>
     public decimal? TaxRate { get; init; }
 
     /// <summary>Returns each invalid field with advice on how to fix it.</summary>

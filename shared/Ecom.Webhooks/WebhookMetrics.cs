@@ -11,7 +11,9 @@ internal sealed class WebhookMetrics(WebhookStore webhooks, ILogger<WebhookMetri
     private static readonly Meter _meter = new("Ecom.Webhooks");
 
     private static readonly Gauge<long> _failing = _meter.CreateGauge<long>(
-        "ecom.webhooks.failing", "{webhook}", "Webhooks that are disabled or keep failing.");
+        "ecom.webhooks.failing",
+        "{webhook}",
+        "Webhooks that are disabled, or have a pending delivery that failed four times.");
 
     // A stale count does not affect the service, so it is only logged.
     public override string? Failure => null;

@@ -5,9 +5,9 @@ namespace Ecom.Webhooks;
 /// </summary>
 public sealed class WebhookOptions
 {
-    /// <summary>Whether http and https to this machine are allowed: for development. Default false.</summary>
+    /// <summary>Whether outgoing requests may use HTTP or HTTPS to this machine, for development.</summary>
     public bool AllowLoopback { get; init; }
 
-    /// <summary>Whether https to private networks is allowed. Default false.</summary>
+    /// <summary>Whether outgoing requests may use HTTPS to private networks.</summary>
     public bool AllowPrivateNetworks { get; init; }
 }

@@ -18,7 +18,7 @@ internal static class DemoCommand
         var data = new Option<string?>("--data")
         {
             Description =
-                "A shop export to import, with its dates moved to the present. Default: a simulated shop.",
+                "A shop export to move to the present and add invented data to. Default: a simulated shop.",
         };
         var keepDates = new Option<bool>("--keep-dates") { Description = "Leaves the dates of the file as they are." };
         var json = new Option<string?>("--json") { Description = "File for the results as JSON." };
@@ -29,7 +29,7 @@ internal static class DemoCommand
         };
         var docker = new Option<bool>("--docker") { Description = "Runs the servers as Docker containers." };
         var command = new Command(
-            "demo", "Starts everything, loads a shop, trains, and prints a link to the console.")
+            "demo", "Starts everything, loads a shop, trains, and prints a link. Run it again to resume.")
         {
             shop, data, keepDates, json, seed, docker,
         };

@@ -20,7 +20,7 @@ internal static class ErrorsCommand
     private static readonly Option<bool> _json = new("--json") { Description = "Prints JSON." };
 
     public static Command Create() =>
-        new("errors", "Messages that a service could not handle: list, show, replay, discard.")
+        new("errors", "Manages the messages that a service could not handle.")
         {
             List(), Show(), Replay(), Discard(),
         };
@@ -29,13 +29,13 @@ internal static class ErrorsCommand
     {
         var state = new Option<string>("--state")
         {
-            Description = "parked (default), replayed, discarded or all.",
+            Description = "Filters by state. Default: parked.",
             DefaultValueFactory = _ => "parked",
         };
         state.AcceptOnlyFromAmong("parked", "replayed", "discarded", "all");
         var limit = new Option<int>("--limit")
         {
-            Description = "Maximum messages per service, 1 to 500. Default 20.",
+            Description = "Maximum messages per service, 1 to 500.",
             DefaultValueFactory = _ => 20,
         };
         limit.Validators.Add(result =>

@@ -32,7 +32,10 @@ internal static class RebuildCommand
     public static Command Create()
     {
         _service.AcceptOnlyFromAmong(Rebuild.Services);
-        var command = new Command("rebuild", "Rebuilds a service's Redis state while it is running.")
+        var command = new Command(
+            "rebuild",
+            "Rebuilds a service's Redis state while it is running. For feature-store and fraud, --verify returns 1 "
+            + "if an entity differs.")
         {
             _service, _verify, _fromLog, _asJson,
         };

@@ -14,7 +14,10 @@ internal static class SecretsCommand
             Description = "Uses the servers of docker-compose.yml instead of ECOM_POSTGRES, ECOM_REDIS and "
                 + "ECOM_RABBITMQ, and imports the secrets in ./.env.",
         };
-        var command = new Command("secrets", "Generates the missing passwords and keys for Compose or Kubernetes.")
+        var command = new Command(
+            "secrets",
+            "Generates the missing passwords and keys for Compose or Kubernetes. The first run needs "
+            + "ECOM_POSTGRES, ECOM_REDIS and ECOM_RABBITMQ.")
         {
             path, compose,
         };

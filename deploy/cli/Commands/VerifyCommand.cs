@@ -26,7 +26,7 @@ internal static class VerifyCommand
             Description = "Random sample size for each of customers, products, cards and devices.",
             DefaultValueFactory = _ => DefaultSample,
         };
-        var all = new Option<bool>("--all") { Description = "Checks all of them." };
+        var all = new Option<bool>("--all") { Description = "Checks everything instead of a sample." };
         var json = new Option<bool>("--json") { Description = "Prints JSON instead of text." };
         var command = new Command(
             "verify", "Recounts the event log and compares it with every service; returns 1 if anything differs.")

@@ -13,20 +13,27 @@ internal enum MailSecurity
 /// <summary>The <c>Console:Mail</c> settings, which name the shop's SMTP server.</summary>
 internal sealed class MailOptions
 {
-    /// <summary>Without it, no e-mail is sent.</summary>
+    /// <summary>The SMTP server for notifications. Without it, no e-mail is sent.</summary>
     public string? Host { get; init; }
 
+    /// <summary>The port of the SMTP server.</summary>
     public int Port { get; init; } = 587;
 
+    /// <summary>
+    /// <c>StartTls</c>, <c>Tls</c> or <c>None</c>. With <c>None</c>, a password is allowed only on loopback.
+    /// </summary>
     public MailSecurity Security { get; init; }
 
+    /// <summary>The user name, if the SMTP server needs one.</summary>
     public string? User { get; init; }
 
+    /// <summary>The password of that user.</summary>
     public string? Password { get; init; }
 
+    /// <summary>The sender, such as <c>Ecom &lt;ecom@shop.example&gt;</c>. It is required with a host.</summary>
     public string? From { get; init; }
 
-    /// <summary>A PEM file with the CAs to trust instead of those of the system.</summary>
+    /// <summary>A PEM file with the CAs to trust instead of those of the system. Revocation is not checked.</summary>
     public string? CaFile { get; init; }
 
     /// <summary>Returns what is wrong with the settings, or null.</summary>

@@ -3,20 +3,25 @@ namespace Ecom.Console.Sessions;
 /// <summary>The <c>Console:Oidc</c> settings for single sign-on with OpenID Connect.</summary>
 internal sealed class OidcOptions
 {
-    /// <summary>The provider's issuer address. Without it, single sign-on is off.</summary>
+    /// <summary>
+    /// The issuer address of the provider for single sign-on. It must use HTTPS, except on loopback. Without it, single
+    /// sign-on is off.
+    /// </summary>
     public Uri? Authority { get; init; }
 
+    /// <summary>The console's client id at the provider.</summary>
     public string? ClientId { get; init; }
 
+    /// <summary>The console's client secret.</summary>
     public string? ClientSecret { get; init; }
 
-    /// <summary>The scopes to request besides openid, profile and email.</summary>
+    /// <summary>The scopes to request besides <c>openid</c>, <c>profile</c> and <c>email</c>.</summary>
     public string[] Scopes { get; init; } = [];
 
     /// <summary>The claim that lists a person's groups.</summary>
     public string GroupsClaim { get; init; } = "groups";
 
-    /// <summary>For each role, the groups whose members have it.</summary>
+    /// <summary>For each role, the list of groups whose members have it.</summary>
     public Dictionary<string, string[]> Roles { get; init; } = new(StringComparer.OrdinalIgnoreCase);
 
     public string[] GetRoles(IEnumerable<string> groups) =>

@@ -10,14 +10,14 @@ internal sealed class AlertOptions
 {
     /// <summary>
     /// Payments with the same entity and leading reason join an alert if they were attempted within this time of its
-    /// first payment (event time). The default is 30 minutes.
+    /// first payment (event time).
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:01", "7.00:00:00")]
     public TimeSpan DedupWindow { get; init; } = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// The entity for each reason code that does not start with an entity name (as "device_ring" does). All other
-    /// reasons refer to the customer.
+    /// For each reason, the kind of entity that its alerts are grouped by. Without an entry, the start of the reason's
+    /// code decides, such as <c>device_</c>, and otherwise it is the customer.
     /// </summary>
     public Dictionary<string, EntityKind> Entities { get; init; } =
         new(StringComparer.Ordinal)
@@ -30,28 +30,27 @@ internal sealed class AlertOptions
         };
 
     /// <summary>
-    /// The number of unrelated flagged payments with one reason within <see cref="DedupWindow"/> after which
-    /// further payments with that reason share one alert and case. The default is 20.
+    /// Once one reason has flagged this many unrelated payments in that window, and that is unusual, they share one
+    /// case.
     /// </summary>
     [Range(2, 1_000_000)]
     public int SurgeAlerts { get; init; } = 20;
 
-    /// <summary>The minimum score at which a review alert has medium severity. The default is 0.7.</summary>
+    /// <summary>The score from which an alert for a review has medium severity.</summary>
     [Range(0.0, 1.0)]
     public double MediumScore { get; init; } = 0.7;
 
-    /// <summary>The number of payments that raises an alert's severity by one level. The default is 10.</summary>
+    /// <summary>The number of payments from which an alert is one step more severe.</summary>
     [Range(2, 1_000_000)]
     public int ManyOccurrences { get; init; } = 10;
 
     /// <summary>
-    /// The amount at risk, in minor units of the base currency, that raises the severity by one level. The default is
-    /// the equivalent of about 1,000 euros.
+    /// The amount at risk from which an alert is one step more severe. The default is about 1,000 euros.
     /// </summary>
     [Range(1, long.MaxValue)]
     public long? LargeAmount { get; init; }
 
-    /// <summary>The maximum number of concurrent event streams per replica. The default is 50.</summary>
+    /// <summary>The maximum number of open alert streams on each replica.</summary>
     [Range(1, 10_000)]
     public int MaxStreams { get; init; } = 50;
 }

@@ -6,19 +6,19 @@ namespace Ecom.Fraud.Cases;
 /// <summary>The <c>Fraud:Cases</c> settings: the time allowed for closing a case of each severity.</summary>
 internal sealed class CaseOptions
 {
-    /// <summary>The default is 3 days.</summary>
+    /// <summary>The time in which a case of low severity is due.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
     public TimeSpan LowWithin { get; init; } = TimeSpan.FromDays(3);
 
-    /// <summary>The default is 1 day.</summary>
+    /// <summary>The time in which a case of medium severity is due.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
     public TimeSpan MediumWithin { get; init; } = TimeSpan.FromDays(1);
 
-    /// <summary>The default is 8 hours.</summary>
+    /// <summary>The time in which a case of high severity is due.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
     public TimeSpan HighWithin { get; init; } = TimeSpan.FromHours(8);
 
-    /// <summary>The default is 2 hours.</summary>
+    /// <summary>The time in which a case of critical severity is due.</summary>
     [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
     public TimeSpan CriticalWithin { get; init; } = TimeSpan.FromHours(2);
 

@@ -7,11 +7,13 @@ internal sealed class ClearanceOptions
 {
     public const int MaxDays = 365;
 
-    /// <summary>The number of days that a clearance lasts unless the analyst chooses. The default is 30.</summary>
+    /// <summary>
+    /// How long a false-positive outcome clears its customers, unless the analyst chooses. With 0, it does not.
+    /// </summary>
     [Range(0, MaxDays)]
     public int Days { get; init; } = 30;
 
-    /// <summary>A clearance covers up to this multiple of the largest cleared amount. The default is 3.</summary>
+    /// <summary>A clearance covers payments up to this multiple of the largest cleared amount.</summary>
     [Range(1.0, 1_000.0)]
     public double MaxAmountFactor { get; init; } = 3;
 }

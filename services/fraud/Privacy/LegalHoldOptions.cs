@@ -5,11 +5,13 @@ namespace Ecom.Fraud.Privacy;
 /// <summary>The <c>Fraud:LegalHold</c> settings, for the confirmed frauds of erased people.</summary>
 internal sealed class LegalHoldOptions
 {
-    /// <summary>How many days after the erasure a hold ends. With 0, nothing is kept. The default is 365.</summary>
+    /// <summary>
+    /// How long the confirmed frauds of an erased person are kept, up to 3,650 days. With 0, nothing is kept.
+    /// </summary>
     [Range(0, 3_650)]
     public int Days { get; init; } = 365;
 
-    /// <summary>The reason that each new hold states.</summary>
+    /// <summary>The sentence that each new hold states as its reason, up to 500 characters.</summary>
     [Required]
     [MaxLength(500)]
     public string Reason { get; init; } =

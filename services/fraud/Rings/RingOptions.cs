@@ -9,59 +9,49 @@ namespace Ecom.Fraud.Rings;
 /// </summary>
 internal sealed class RingOptions
 {
-    /// <summary>
-    /// How long a payment links its customer to others with the same device or card. The default is 30 days.
-    /// </summary>
+    /// <summary>How long a payment links its customer to others with the same device or card.</summary>
     [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
     public TimeSpan Window { get; init; } = TimeSpan.FromDays(30);
 
     /// <summary>
-    /// How long a payment links customers with the same IP address, which changes hands sooner. The default is 3 days.
-    /// It is capped at <see cref="Window"/>.
+    /// How long a payment links customers with the same IP address, which changes hands sooner. It is capped at
+    /// <c>Window</c>.
     /// </summary>
     [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
     public TimeSpan AddressWindow { get; init; } = TimeSpan.FromDays(3);
 
     /// <summary>
-    /// The maximum number of customers that one device links, such as a tablet in a store. 0 disables device links. The
-    /// default is 50.
+    /// The maximum number of customers that one device links, such as a tablet in a store. 0 disables device links.
     /// </summary>
     [Range(0, 1_000)]
     [FormerName("MostCustomersPerDevice")]
     public int MaxCustomersPerDevice { get; init; } = 50;
 
-    /// <summary>
-    /// The maximum number of customers that one card links. 0 disables card links. The default is 50.
-    /// </summary>
+    /// <summary>The maximum number of customers that one card links. 0 disables card links.</summary>
     [Range(0, 1_000)]
     [FormerName("MostCustomersPerCard")]
     public int MaxCustomersPerCard { get; init; } = 50;
 
     /// <summary>
     /// The maximum number of customers that one IP address links, such as that of an office or mobile network. 0
-    /// disables address links. The default is 20.
+    /// disables address links.
     /// </summary>
     [Range(0, 1_000)]
     [FormerName("MostCustomersPerAddress")]
     public int MaxCustomersPerAddress { get; init; } = 20;
 
-    /// <summary>
-    /// The maximum size of a ring. Rings that would exceed it together are not merged. The default is 200.
-    /// </summary>
+    /// <summary>The maximum size of a ring. Rings that would exceed it together stay separate.</summary>
     [Range(2, 1_000)]
     [FormerName("MostCustomers")]
     public int MaxCustomers { get; init; } = 200;
 
-    /// <summary>
-    /// The number of customers from which a ring's payments share one campaign alert. The default is 3.
-    /// </summary>
+    /// <summary>The number of customers from which a ring's alerts merge into one.</summary>
     [Range(2, 1_000)]
     [FormerName("CampaignFrom")]
     public int MinCampaignCustomers { get; init; } = 3;
 
     /// <summary>
-    /// A payment attempted within this time of a campaign's latest payment joins its open alert (event time). The
-    /// default is one day.
+    /// A payment attempted within this time of a campaign's latest payment joins its open alert (event time).
     /// </summary>
     [Range(typeof(TimeSpan), "00:01:00", "30.00:00:00")]
     public TimeSpan CampaignWindow { get; init; } = TimeSpan.FromDays(1);

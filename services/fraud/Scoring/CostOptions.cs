@@ -9,63 +9,54 @@ namespace Ecom.Fraud.Scoring;
 /// </summary>
 internal sealed class CostOptions
 {
-    /// <summary>The share of the amount that is lost when a fraudulent payment is allowed. The default is 1.</summary>
+    /// <summary>The share of the amount that is lost when a fraud is allowed.</summary>
     [Range(0.0, 10.0)]
     public double LossShare { get; init; } = 1;
 
-    /// <summary>
-    /// The cost of a dispute in addition to the amount. The default is the equivalent of about 15 euros.
-    /// </summary>
+    /// <summary>The additional cost of a dispute. The default is about 15 euros.</summary>
     [Range(0L, 1_000_000_000L)]
     public long? DisputeFee { get; init; }
 
-    /// <summary>
-    /// The share of the amount (the margin) that is lost when a genuine payment is blocked. The default is 0.3.
-    /// </summary>
+    /// <summary>The share of the amount (the margin) that is lost when a genuine payment is blocked.</summary>
     [Range(0.0, 10.0)]
     public double InsultShare { get; init; } = 0.3;
 
-    /// <summary>
-    /// The additional cost of upsetting a genuine customer by blocking them. The default is the equivalent of about 20
-    /// euros.
-    /// </summary>
+    /// <summary>The additional cost of blocking a genuine customer. The default is about 20 euros.</summary>
     [Range(0L, 1_000_000_000L)]
     public long? InsultCost { get; init; }
 
-    /// <summary>The cost of one manual review. The default is the equivalent of about 3 euros.</summary>
+    /// <summary>The cost of one review. The default is about 3 euros.</summary>
     [Range(0L, 1_000_000_000L)]
     public long? ReviewCost { get; init; }
 
-    /// <summary>The share of reviewed frauds that the reviewers detect. The default is 0.9.</summary>
+    /// <summary>The share of frauds that a review detects.</summary>
     [Range(0.0, 1.0)]
     public double ReviewCatches { get; init; } = 0.9;
 
-    /// <summary>
-    /// The cost of delaying a genuine payment for review, as a share of the cost of blocking it. The default is 0.1.
-    /// </summary>
+    /// <summary>The cost of holding a genuine payment for review, as a share of the cost of blocking it.</summary>
     [Range(0.0, 1.0)]
     public double DelayShare { get; init; } = 0.1;
 
     /// <summary>
-    /// The number of cases that the team can review per day, including those flagged by rules. If more would be
-    /// worth reviewing, the model selects those with the highest gain. The default is 200.
+    /// The number of cases that the team can review per day, including those flagged by rules. If more would be worth
+    /// reviewing, the model selects those with the highest gain.
     /// </summary>
     [Range(0, 1_000_000)]
     public int ReviewsPerDay { get; init; } = 200;
 
     /// <summary>
-    /// The share of a fraud's cost that stays with the shop after 3-D Secure. The default is 0.25 rather than 0,
-    /// because the liability shift has exceptions and the fraud still counts towards the shop's fraud rate.
+    /// The share of a fraud's cost that stays with the shop after 3-D Secure. The liability shift has exceptions, and
+    /// the fraud still counts towards the shop's fraud rate.
     /// </summary>
     [Range(0.0, 1.0)]
     public double AuthenticatedLossShare { get; init; } = 0.25;
 
-    /// <summary>The share of genuine customers who give up when asked for 3-D Secure. The default is 0.1.</summary>
+    /// <summary>The share of genuine customers who give up when asked for 3-D Secure.</summary>
     [Range(0.0, 1.0)]
     public double StepUpAbandonment { get; init; } = 0.1;
 
     /// <summary>
-    /// The number of frauds that a model must have been trained on to block a payment. The default is 500.
+    /// The number of frauds that a model must have been trained on to block a payment and to count in full.
     /// </summary>
     [Range(0, int.MaxValue)]
     public int MinFraudsToBlock { get; init; } = 500;

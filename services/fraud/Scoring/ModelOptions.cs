@@ -8,43 +8,36 @@ namespace Ecom.Fraud.Scoring;
 /// </summary>
 internal sealed class ModelOptions
 {
-    /// <summary>
-    /// The number of recent payments compared with the training data. Each uses 300 bytes. The default is 10,000.
-    /// </summary>
+    /// <summary>The number of recent payments compared with the training data. Each uses 300 bytes.</summary>
     [Range(100, 1_000_000)]
     public int DriftPayments { get; init; } = 10_000;
 
-    /// <summary>
-    /// The minimum number of payments since the model was promoted before drift is reported. The default is 1,000.
-    /// </summary>
+    /// <summary>The minimum number of payments since the model was promoted before drift is reported.</summary>
     [Range(50, 1_000_000)]
     [FormerName("LeastPayments")]
     public int MinDriftPayments { get; init; } = 1_000;
 
     /// <summary>
     /// The population stability index of the scores, minus the value expected by chance, at which the drift alarm is
-    /// raised. The model is suspended only if inputs are also missing. The default is 0.25.
+    /// raised. The model is suspended only if inputs are also missing.
     /// </summary>
     [Range(0.01, 100.0)]
     public double SuspendAt { get; init; } = 0.25;
 
     /// <summary>
     /// A model is suspended when its latest training payment is older than this. Allow for labels taking weeks to
-    /// arrive. The default is 90 days.
+    /// arrive.
     /// </summary>
     [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00")]
     public TimeSpan MaxAge { get; init; } = TimeSpan.FromDays(90);
 
     /// <summary>
-    /// How often drift and quality are checked. The review price is updated at most every ten minutes. The default is 1
-    /// minute.
+    /// How often drift and quality are checked. The review price is updated at most every ten minutes.
     /// </summary>
     [Range(typeof(TimeSpan), "00:00:00.100", "1.00:00:00")]
     public TimeSpan CheckInterval { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>
-    /// The maximum number of payments from one week that are evaluated against their labels. The default is 100,000.
-    /// </summary>
+    /// <summary>The maximum number of payments from one week that are evaluated against their labels.</summary>
     [Range(100, 10_000_000)]
     [FormerName("JudgedPayments")]
     public int MaxEvaluatedPayments { get; init; } = 100_000;

@@ -18,7 +18,7 @@ internal sealed class ItemCounts
         "ecom.recommendation.items",
         Read,
         "{item}",
-        "Recommended items, by placement and by the list they came from.");
+        "Recommended products. Attributes: `ecom.placement`, `ecom.list`.");
 
     public void Add(Placement placement, ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places)
     {

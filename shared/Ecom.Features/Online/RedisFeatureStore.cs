@@ -52,7 +52,7 @@ public sealed class RedisFeatureStore(
     private static readonly Counter<long> _roundTrips = _meter.CreateCounter<long>(
         "ecom.features.redis.round_trips",
         "{round trip}",
-        "Round trips to feature states in Redis; pipelined commands are one.");
+        "Round trips to Redis for features. A pipeline counts as one.");
 
     private readonly ApplyScript[] _scripts = Array.ConvertAll(_kinds, kind => new ApplyScript(
         set.GetRetentionSpec(kind), set.LongestWindow(kind) + _expiryMargin, AppliedIdRetention, FeatureSet.MemberCap));

@@ -9,7 +9,9 @@ internal sealed class HealthMetrics : IHealthCheckPublisher
     private static readonly Meter _meter = new("Ecom.Health");
 
     private static readonly Gauge<double> _status = _meter.CreateGauge<double>(
-        "ecom.health.status", "{status}", "The result of a health check: 1 healthy, 0.5 degraded, 0 unhealthy.");
+        "ecom.health.status",
+        "{status}",
+        "The result of a health check: 1 is healthy, 0.5 degraded and 0 unhealthy. Attributes: `ecom.check`.");
 
     public Task PublishAsync(HealthReport report, CancellationToken cancellationToken)
     {

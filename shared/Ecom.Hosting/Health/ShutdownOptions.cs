@@ -7,7 +7,9 @@ internal sealed class ShutdownOptions
 {
     public const string Section = "Shutdown";
 
-    /// <summary>How long the service keeps serving after SIGTERM, while it reports that it is not ready.</summary>
+    /// <summary>
+    /// How long a service keeps serving after SIGTERM while it reports that it is not ready. The maximum is 5 minutes.
+    /// </summary>
     [Range(typeof(TimeSpan), "00:00:00", "00:05:00")]
     public TimeSpan Delay { get; set; }
 }

@@ -9,13 +9,16 @@ public sealed class ProxyOptions
     /// <summary>The configuration section.</summary>
     public const string Section = "Proxy";
 
-    /// <summary>The comma-separated IP addresses and networks whose forwarded headers are applied.</summary>
+    /// <summary>The comma-separated IP addresses and networks of your proxies.</summary>
     public string? Trusted { get; set; }
 
-    /// <summary>The address at which clients reach the service, without a trailing slash; null if unknown.</summary>
+    /// <summary>The address at which clients reach the service. <c>{service}</c> stands for its name.</summary>
     public string? PublicUrl { get; set; }
 
-    /// <summary>The listening port on which metrics and health details need a key; null if there is none.</summary>
+    /// <summary>
+    /// One of the ports that the service listens on. There, <c>/metrics</c> and <c>/health/ready</c> need a key with
+    /// the scope <c>system</c>.
+    /// </summary>
     public int? PublicPort { get; set; }
 
     private string[] Entries =>

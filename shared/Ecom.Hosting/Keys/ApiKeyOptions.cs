@@ -13,16 +13,14 @@ public sealed class ApiKeyOptions
     /// </summary>
     public string? Path { get; init; }
 
-    /// <summary>This service's own key in clear text, for calls to other services.</summary>
+    /// <summary>The service's own key, for calls to other services. It needs the scope <c>service</c>.</summary>
     public string? Own { get; init; }
 
-    /// <summary>The requests per second allowed for a key without its own limit. The default is 5,000.</summary>
+    /// <summary>The rate limit of a key that has none of its own.</summary>
     [Range(1, 1_000_000)]
     public int DefaultRequestsPerSecond { get; init; } = 5_000;
 
-    /// <summary>
-    /// The requests per second allowed per IP address for a public key without its own such limit. The default is 50.
-    /// </summary>
+    /// <summary>The rate limit for each IP address that uses a public key.</summary>
     [Range(1, 1_000_000)]
     public int DefaultVisitorRequestsPerSecond { get; init; } = 50;
 }

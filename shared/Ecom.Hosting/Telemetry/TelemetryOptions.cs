@@ -11,7 +11,8 @@ public sealed class TelemetryOptions
     public const string Section = "Telemetry";
 
     /// <summary>
-    /// An API key with the scope <c>telemetry</c>. If it is set, traces and logs go to <c>Services:Console</c>.
+    /// A key with the scope <c>telemetry</c>, with which the service sends traces and logs to <c>Services:Console</c>.
+    /// Every installation generates it.
     /// </summary>
     public string? ConsoleKey { get; init; }
 
@@ -22,16 +23,11 @@ public sealed class TelemetryOptions
     [Range(0.0, 1.0)]
     public double? SampleRatio { get; init; }
 
-    /// <summary>
-    /// A request that takes at least this long exports a span even if it was not sampled. The default is 1 second.
-    /// </summary>
+    /// <summary>A request that takes this long leaves a span even if it is not sampled.</summary>
     [Range(typeof(TimeSpan), "00:00:00.001", "1.00:00:00")]
     public TimeSpan SlowRequest { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>
-    /// A message or job run that takes at least this long exports a span even if it was not sampled. The default is 5
-    /// seconds.
-    /// </summary>
+    /// <summary>A message or job run that takes at least this long exports a span even if it was not sampled.</summary>
     [Range(typeof(TimeSpan), "00:00:00.001", "1.00:00:00")]
     public TimeSpan SlowWork { get; init; } = TimeSpan.FromSeconds(5);
 }

@@ -25,7 +25,9 @@ internal sealed partial class Unbundling(
     private const int MaxConcurrentBundles = 6;
     private static readonly Meter _meter = new("Ecom.Messaging");
     private static readonly Counter<long> _unbundled = _meter.CreateCounter<long>(
-        "ecom.messages.unbundled", "{message}", "Messages that were consumed from bundles.");
+        "ecom.messages.unbundled",
+        "{message}",
+        "Messages consumed from bundles. Attributes: `messaging.destination.name`.");
 
     /// <summary>Lets a queue receive bundles of the message type that its consumer handles.</summary>
     public void AddTo(IReceiveEndpointConfigurator endpoint, string queue, Type consumer)

@@ -22,7 +22,9 @@ internal sealed partial class FailedMessages(
     private const int MaxStackLength = 4_000;
     private static readonly Meter _meter = new("Ecom.Messaging");
     private static readonly Counter<long> _delayed = _meter.CreateCounter<long>(
-        "ecom.retries.delayed", "{message}", "Messages set aside for a later retry.");
+        "ecom.retries.delayed",
+        "{message}",
+        "Messages scheduled for a later retry. Attributes: `messaging.destination.name`.");
 
     /// <summary>Moves the message to a delay queue or the error queue.</summary>
     /// <exception cref="RabbitMQ.Client.Exceptions.RabbitMQClientException">

@@ -14,7 +14,8 @@ internal sealed class ParkedCounts : IDisposable
     {
         _parked = parked;
         _byQueue = queues.Names.ToImmutableDictionary(queue => queue, _ => 0L);
-        _meter.CreateObservableGauge("ecom.errors.parked", Measure, "{message}", "Parked messages.");
+        _meter.CreateObservableGauge(
+            "ecom.errors.parked", Measure, "{message}", "Parked messages. Attributes: `messaging.destination.name`.");
     }
 
     public long Get(string queue) => _byQueue.GetValueOrDefault(queue);

@@ -9,7 +9,7 @@ public sealed class PrivacyOptions
     public const string Section = "Privacy";
 
     /// <summary>
-    /// The Base64 secret, at least 16 bytes, for hashing personal data. It must be the same in all services.
+    /// The secret for hashing personal data, at least 16 bytes in Base64. It must be the same for all services.
     /// </summary>
     [Required]
     [MinLength(24)]

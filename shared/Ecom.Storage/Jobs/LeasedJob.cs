@@ -29,7 +29,9 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     private static readonly ActivitySource _source = new("Ecom.Jobs");
     private static readonly Meter _meter = new("Ecom.Jobs");
     private static readonly Histogram<double> _duration = _meter.CreateHistogram<double>(
-        "ecom.jobs.duration", "s", "What a job did at one of its looks, if only to find nothing.");
+        "ecom.jobs.duration",
+        "s",
+        "The duration of one run of a job, even if it finds no work. Attributes: `ecom.job.name`.");
 
     private readonly SharedTicks _ticks = new(
         JobIntervalOverride.Shorten(interval, Environment.GetEnvironmentVariable(JobIntervalOverride.Variable)));

@@ -32,11 +32,20 @@ internal sealed class PoolMetrics(ServiceIdentity service, IMeterFactory meters)
         _npgsql.SetMeasurementEventCallback<int>((instrument, value, tags, _) => Add(instrument.Name, value, tags));
         _npgsql.Start();
         var meter = meters.Create("Ecom.Postgres");
-        meter.CreateObservableGauge("ecom.pool.used", () => Read().Used, "{connection}", "Connections in use.");
-        meter.CreateObservableGauge("ecom.pool.idle", () => Read().Idle, "{connection}", "Open, unused connections.");
-        meter.CreateObservableGauge("ecom.pool.max", () => Read().Max, "{connection}", "The pool's maximum size.");
         meter.CreateObservableGauge(
-            "ecom.pool.waiting", () => Volatile.Read(ref _waiting), "{request}", "Requests waiting for a connection.");
+            "ecom.pool.used", () => Read().Used, "{connection}", "Connections to PostgreSQL that are in use.");
+        meter.CreateObservableGauge(
+            "ecom.pool.idle", () => Read().Idle, "{connection}", "Connections to PostgreSQL that are open but unused.");
+        meter.CreateObservableGauge(
+            "ecom.pool.max",
+            () => Read().Max,
+            "{connection}",
+            "The maximum number of connections to one PostgreSQL host.");
+        meter.CreateObservableGauge(
+            "ecom.pool.waiting",
+            () => Volatile.Read(ref _waiting),
+            "{request}",
+            "Requests that wait for a connection to PostgreSQL.");
         return Task.CompletedTask;
     }
 

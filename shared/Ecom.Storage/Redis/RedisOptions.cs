@@ -5,6 +5,6 @@ internal sealed class RedisOptions
 {
     public const string Section = "Redis";
 
-    /// <summary>Whether a server that does not report its policy is known never to evict keys.</summary>
+    /// <summary>Confirms that a Redis that does not report its policy never evicts keys.</summary>
     public bool AssumeNoEviction { get; set; }
 }

@@ -176,7 +176,9 @@ internal static class BenchCommand
         var turns = Integer("--turns", "Turns of service and bare endpoint.", 5, min: 1, max: 100);
         var variants = Integer("--variants", "Variants to add to the catalogue for good.", 0, min: 0, max: 1_000_000);
         var json = Json();
-        var command = new Command("serve", "Recommendations with everything on, compared with one bare Redis GET.")
+        var command = new Command(
+            "serve",
+            "Speed and memory of recommendations and ranking. Overwrites products' links, images and attributes.")
         {
             seconds, rate, turns, variants, json,
         };

@@ -40,8 +40,10 @@ internal static class PricesCommand
         };
         var columns = new PlannedOptions("price");
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
-        var command = new Command("prices", "Compares learnt price and promotion effects with the true ones of an "
-            + "invented shop.")
+        var command = new Command(
+            "prices",
+            "Compares learnt price and promotion effects with the true ones of an invented shop. With --sales, it "
+            + "evaluates the price forecast, the advice or markdowns.")
         {
             seed, series, sales, advice, fading, json,
         };

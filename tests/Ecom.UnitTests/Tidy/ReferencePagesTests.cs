@@ -1,70 +1,67 @@
-using System.CommandLine;
-using System.Reflection;
+using System.Text.RegularExpressions;
 
 namespace Ecom.UnitTests.Tidy;
 
-/// <summary>The reference pages list every setting and every command.</summary>
-public sealed class ReferencePagesTests
+/// <summary>
+/// The reference pages match the code. A table below <c>&lt;!-- generated: a, b --&gt;</c> has the rows whose names
+/// start with a or b, unless another table has a longer prefix for them.
+/// </summary>
+public sealed partial class ReferencePagesTests
 {
-    private const BindingFlags Static = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static;
+    private const string Update = "ECOM_UPDATE_DOCS";
 
-    private static readonly Type[] _types =
-    [
-        .. Directory.GetFiles(AppContext.BaseDirectory, "Ecom.*.dll")
-            .Select(path => Path.GetFileNameWithoutExtension(path))
-            .Where(name => !name.StartsWith("Ecom.Algorithms", StringComparison.Ordinal)
-                && !name.Contains("Test", StringComparison.Ordinal))
-            .Append("ecom-cli")
-            .SelectMany(name => Assembly.Load(name).GetTypes()),
-    ];
+    private static readonly IReadOnlyList<TelemetryName> _telemetry = TelemetryNames.Find(
+        [.. SourceFile.All.Where(file => !file.Path.StartsWith("tests/", StringComparison.Ordinal))]);
 
     [Fact]
-    public void Every_setting_is_listed() => AssertListed(Repository.Read("docs/reference/settings.md"),
-        from type in _types
-        let section = type.GetField("Section", Static)
-        where section is { IsLiteral: true }
-        from name in GetSettings(type, (string)section.GetRawConstantValue()!)
-        select $"`{name}`");
+    public void The_settings_are_current() =>
+        AssertCurrent("docs/reference/settings.md", ["Setting", "Default", "Description"], ReferenceRows.Settings());
 
     [Fact]
-    public void Every_command_is_listed() => AssertListed(Repository.Read("docs/reference/commands.md"),
-        from name in GetCommands()
-        select $"`ecom {name}`");
+    public void The_commands_are_current() =>
+        AssertCurrent("docs/reference/commands.md", ["Command", "Description"], ReferenceRows.Commands());
 
-    private static void AssertListed(string page, IEnumerable<string> names)
+    [Fact]
+    public void The_metrics_are_current() => AssertCurrent(
+        "docs/reference/telemetry.md", ["Name", "Type", "Measures", "Attributes"], ReferenceRows.Metrics(_telemetry));
+
+    // Spans and sources have no description in the code, so their tables are written by hand.
+    [Theory]
+    [InlineData(TelemetryNames.Spans)]
+    [InlineData(TelemetryNames.Sources)]
+    public void Every_span_and_source_is_listed(string section) => Assert.Equal(
+        _telemetry.Where(one => one.Section == section).Select(one => one.Name).Distinct().Order(),
+        MarkdownTable.Names(Repository.Read("docs/reference/telemetry.md"), section)
+            .Select(name => Placeholder().Replace(name, "{}")).Order());
+
+    private static void AssertCurrent(string path, string[] headings, IEnumerable<ReferenceRow> rows)
     {
-        var expected = names.ToArray();
-        Assert.NotEmpty(expected);
-        Guard.Holds(expected
-            .Where(name => !page.Contains(name, StringComparison.Ordinal))
-            .Select(name => $"Add {name} to its page in docs/reference."));
+        var page = Repository.Read(path);
+        var prefixes = Table().Matches(page).SelectMany(GetPrefixes).OrderByDescending(one => one.Length).ToList();
+        var byPrefix = rows.ToLookup(row => prefixes.Find(one => row.Name.StartsWith(one, StringComparison.Ordinal)));
+        Guard.Holds(byPrefix[null].Select(row => $"{path}: add {row.Name} to the comment above a table."));
+        Guard.Holds(prefixes.Where(one => !byPrefix.Contains(one)).Select(one => $"{path}: {one} does not exist."));
+
+        var head = Render(headings) + string.Concat(headings.Select(_ => "|---")) + "|\n";
+        var generated = Table().Replace(page, table => table.Groups["comment"].Value + head
+            + string.Concat(GetPrefixes(table).SelectMany(one => byPrefix[one]).Select(row => Render(row.Cells))));
+        if (generated != page)
+        {
+            Assert.True(
+                Environment.GetEnvironmentVariable(Update) == "1",
+                $"{path} is outdated. Run: {Update}=1 ./ecom test --unit --filter {nameof(ReferencePagesTests)}");
+            File.WriteAllText(Path.Combine(Repository.Root, path), generated);
+        }
     }
 
-    // A collection of types can only be set in code.
-    private static IEnumerable<string> GetSettings(Type type, string section) =>
-        from property in type.GetProperties()
-        where property.CanWrite && property.PropertyType != typeof(IReadOnlyCollection<Type>)
-        let path = $"{section}:{property.Name}"
-        from name in property.PropertyType.IsClass && _types.Contains(property.PropertyType)
-            ? GetSettings(property.PropertyType, path)
-            : [path]
-        select name;
+    private static string[] GetPrefixes(Match table) => table.Groups["prefixes"].Value.Split(", ");
 
-    private static IEnumerable<string> GetCommands()
-    {
-        var commands = _types
-            .Select(type => type.GetMethod("Create", Static, Type.EmptyTypes))
-            .Where(create => create?.ReturnType == typeof(Command))
-            .Select(create => (Command)create!.Invoke(null, null)!)
-            .ToArray();
+    private static string Render(string[] cells) =>
+        $"| {string.Join(" | ", cells.Select(cell => cell.Replace("|", "\\|", StringComparison.Ordinal)))} |\n";
 
-        // Some subcommands have a Create method of their own.
-        var nested = commands.SelectMany(command => command.Subcommands).Select(child => child.Name).ToHashSet();
-        return commands
-            .Where(command => !nested.Contains(command.Name))
-            .SelectMany(command => command.Subcommands
-                .Where(child => !child.Hidden)
-                .Select(child => $"{command.Name} {child.Name}")
-                .Append(command.Name));
-    }
+    [GeneratedRegex(@"(?<comment><!-- generated: (?<prefixes>.+) -->\n)(\|.*\n)*")]
+    private static partial Regex Table();
+
+    [GeneratedRegex(@"\{[^}]*\}")]
+    private static partial Regex Placeholder();
 }

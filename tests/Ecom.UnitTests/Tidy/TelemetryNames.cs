@@ -6,8 +6,8 @@ namespace Ecom.UnitTests.Tidy;
 /// <summary>A name that operators see.</summary>
 /// <param name="Section">Heading of docs/reference/telemetry.md that lists it.</param>
 /// <param name="Name">The name; a part known only at run time is written <c>{}</c>.</param>
-/// <param name="At">The location in the code that creates it.</param>
-internal sealed record TelemetryName(string Section, string Name, string At);
+/// <param name="Node">The expression that creates it.</param>
+internal sealed record TelemetryName(string Section, string Name, SyntaxNode Node);
 
 /// <summary>Finds the sources, spans and metrics that the code creates.</summary>
 internal static class TelemetryNames
@@ -39,7 +39,7 @@ internal static class TelemetryNames
             {
                 foreach (var name in Values(argument.Expression, constants))
                 {
-                    yield return new TelemetryName(section, name, file.At(node));
+                    yield return new TelemetryName(section, name, node);
                 }
             }
         }
