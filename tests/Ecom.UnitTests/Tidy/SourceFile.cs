@@ -21,8 +21,6 @@ internal sealed class SourceFile(string path, string text)
 
     public SyntaxNode Syntax => _syntax.Value;
 
-    public string At(SyntaxNode node) => $"{path}:{node.GetLocation().GetLineSpan().StartLinePosition.Line + 1}";
-
     private static SourceFile[] ReadAll() =>
         [.. _folders
             .SelectMany(folder => Repository
