@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Ecom.Webhooks;
 
 /// <summary>A webhook subscription. Its secret is returned only once, when it is created.</summary>
-internal sealed record Webhook
+public sealed record Webhook
 {
     public required Guid WebhookId { get; init; }
 
@@ -44,7 +44,7 @@ internal sealed record Webhook
 }
 
 /// <summary>The delivery of one event to one webhook.</summary>
-internal sealed record Delivery
+public sealed record Delivery
 {
     /// <summary>
     /// The id, which is the same on every attempt and replay, so that the receiver can detect duplicates.

@@ -4,7 +4,7 @@ namespace Ecom.Webhooks;
 
 /// <summary>A request to create a webhook.</summary>
 /// <example>{"url": "https://shop.example/hooks/ecom"}</example>
-internal sealed record WebhookRequest
+public sealed record WebhookRequest
 {
     /// <summary>The public HTTPS URL that receives the events. Required.</summary>
     [Required]
@@ -20,7 +20,7 @@ internal sealed record WebhookRequest
 }
 
 /// <summary>A webhook with its new secret, which is returned only once.</summary>
-internal sealed record SecretResponse
+public sealed record SecretResponse
 {
     /// <summary>The signing secret. Pass it unchanged to a Standard Webhooks library.</summary>
     public required string Secret { get; init; }
@@ -56,7 +56,7 @@ internal sealed record ReplayResponse
 }
 
 /// <summary>The result of sending a test event.</summary>
-internal sealed record TestResponse
+public sealed record TestResponse
 {
     /// <summary>Whether the receiver responded with 2xx.</summary>
     public required bool IsDelivered { get; init; }

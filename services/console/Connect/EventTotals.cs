@@ -1,9 +1,13 @@
+using Ecom.Api.Ingestion;
 using Ecom.Contracts.Orders;
 
 namespace Ecom.Console.Connect;
 
 /// <summary>The numbers of events that ingestion has accepted.</summary>
-internal sealed record EventTotals(IReadOnlyDictionary<string, long> AcceptedByKind)
+internal static class EventTotals
 {
-    public long Orders => AcceptedByKind.GetValueOrDefault(nameof(OrderPlaced));
+    extension(Summary summary)
+    {
+        public long Orders => summary.AcceptedByKind.GetValueOrDefault(nameof(OrderPlaced));
+    }
 }

@@ -79,6 +79,3 @@ public sealed record NextProduct(string ProductId, OfferReason Reason);
 
 /// <summary>The reason for offering a product.</summary>
 public sealed record OfferReason(string Text);
-
-/// <summary>When a service finished erasing a customer, or null if it has not.</summary>
-internal sealed record ErasureState(DateTimeOffset? FinishedAt);

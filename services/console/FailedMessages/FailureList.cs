@@ -1,9 +1,10 @@
+using Ecom.Api.Messaging;
 using Ecom.Console.Api;
 
 namespace Ecom.Console.FailedMessages;
 
 /// <summary>The failed messages of several services, and the errors of the services that could not list them.</summary>
-internal sealed record FailureList(FailedMessage[] Messages, FailedQueue[] Queues, ApiException[] Errors)
+internal sealed record FailureList(ServiceItem<ErrorItem>[] Messages, FailedQueue[] Queues, ApiException[] Errors)
 {
     public const int MaxPerService = 200;
 
@@ -22,21 +23,17 @@ internal sealed record FailureList(FailedMessage[] Messages, FailedQueue[] Queue
     {
         try
         {
-            var page = await list.With("limit", MaxPerService).GetAsync<Page>(cancellation);
+            var page = await list.With("limit", MaxPerService).GetAsync<ErrorPage>(cancellation);
             var queues = page.Counts.GroupBy(count => count.Queue, (queue, counts) => new FailedQueue(
                 list.Service,
                 queue,
                 string.Join(", ", counts.Select(count => FailedMessage.Shorten(count.Fault))),
                 counts.Sum(count => count.Messages)));
-            return new([.. page.Items.Select(message => message with { Service = list.Service })], [.. queues], []);
+            return new([.. page.Items.Select(item => new ServiceItem<ErrorItem>(list.Service, item))], [.. queues], []);
         }
         catch (ApiException error)
         {
             return new([], [], [error]);
         }
     }
-
-    private sealed record Page(FailedMessage[] Items, FaultCount[] Counts);
-
-    private sealed record FaultCount(string Queue, string Fault, long Messages);
 }

@@ -1,4 +1,5 @@
 using Ecom.Api.Forecasting;
+using Ecom.Api.Ingestion;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Ecom.Console.Connectors;
@@ -51,7 +52,7 @@ internal sealed class TopicSources(
 
     private static async Task<Finding[]> ReadConnectorsAsync(ServiceApi api, CancellationToken cancellation)
     {
-        var connectors = await api.Ingestion($"v1/connectors").GetAsync<Connector[]>(cancellation);
+        var connectors = await api.Ingestion($"v1/connectors").GetAsync<ConnectorResponse[]>(cancellation);
         return [.. connectors.Where(one => one.State.Tone == Tone.Bad).Select(one => new Finding(
             one.ConnectorId,
             $"The connector {one.ConnectorId} needs attention",

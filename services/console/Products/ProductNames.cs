@@ -1,3 +1,4 @@
+using Ecom.Api.Ingestion;
 using Ecom.Console.Api;
 
 namespace Ecom.Console.Products;
@@ -46,7 +47,7 @@ internal sealed class ProductNames(ServiceApi api)
         {
             while (ids.Count > 0)
             {
-                foreach (var product in await TakeRequest(ids).GetAsync<Product[]>())
+                foreach (var product in await TakeRequest(ids).GetAsync<CatalogueEntry[]>())
                 {
                     _known[product.ProductId] = found[product.ProductId] = product.Name;
                 }

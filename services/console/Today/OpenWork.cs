@@ -1,8 +1,8 @@
 using Ecom.Api.Forecasting;
+using Ecom.Api.Ingestion;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Ecom.Console.Connectors;
-using Ecom.Console.DataHealth;
 using Ecom.Console.Models;
 using Ecom.Console.Recommendations;
 using Ecom.Console.Sessions;
@@ -148,12 +148,12 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
     private async Task<WorkItem[]> ReadSendersAsync(CancellationToken cancellation)
     {
         var health = await api.Ingestion($"v1/data-health").GetAsync<DataHealthReport>(cancellation);
-        var connectors = await api.Ingestion($"v1/connectors").GetAsync<Connector[]>(cancellation);
+        var connectors = await api.Ingestion($"v1/connectors").GetAsync<ConnectorResponse[]>(cancellation);
         var faults = connectors.Where(one => one.State.Tone == Tone.Bad)
             .Select(one => one.ConnectorId)
             .Select(id => (Title: $"Repair the connector {id}", Href: Links.Escape($"/connectors/{id}")))
             .ToList();
-        if (Array.FindAll(health.Senders, sender => sender.IsSilent) is [var first, .. var others])
+        if (health.Senders.Where(sender => sender.IsSilent).ToArray() is [var first, .. var others])
         {
             var more = others.Length > 0 ? $" and {Format.Count(others.Length, "other")}" : "";
             faults.Add(($"Check the silent sender {first.Client}{more}", "/data-health"));

@@ -55,7 +55,3 @@ internal sealed class AdminLinkReader(NpgsqlDataSource database, ConnectorStore 
                    url + "/wp-admin/user-edit.php?user_id={id}"),
     ];
 }
-
-/// <summary>A link to the shop's admin pages.</summary>
-/// <param name="Url">The address, or null if neither the shop's settings nor a connector give one.</param>
-internal sealed record AdminLink(string? Url);

@@ -176,7 +176,7 @@ internal sealed partial class ConnectorEndpoints(
     private async ValueTask<ConnectorResponse> DescribeAsync(Connector connector, CancellationToken cancellation)
     {
         var activity = await connectors.ReadActivityAsync(connector.Id, cancellation);
-        return ConnectorResponse.From(connector, activity, proxy.Value.PublicUrl, clock.GetUtcNow());
+        return ConnectorResponses.From(connector, activity, proxy.Value.PublicUrl, clock.GetUtcNow());
     }
 
     [GeneratedRegex(@"^[a-z0-9-]{1,40}\z")]

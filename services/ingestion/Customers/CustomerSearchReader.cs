@@ -65,7 +65,7 @@ internal sealed class CustomerSearchReader(NpgsqlDataSource database, CustomerKe
             person.CustomerId,
             await CustomerStore.FindAccountsAsync(connection, [person.CustomerId], cancellation) is [_],
             person.Ids[1..],
-            HashedKey.From(person),
+            HashedKeys.From(person),
             [.. others.DistinctBy(other => other.CustomerId).Take(MaxMatches)]);
     }
 
@@ -73,8 +73,3 @@ internal sealed class CustomerSearchReader(NpgsqlDataSource database, CustomerKe
         NpgsqlConnection connection, string id, CancellationToken cancellation) =>
         await connection.QueryLogAsync<bool>($"select {IsKnown}", new { id }, cancellation) is [true];
 }
-
-/// <summary>A customer that a search found.</summary>
-/// <param name="CustomerId">The current id of the customer.</param>
-/// <param name="MatchedBy">"id", "email", "phone", "name", or "payment" for the details of a payment.</param>
-internal sealed record CustomerMatch(string CustomerId, string MatchedBy);

@@ -75,23 +75,8 @@ internal sealed record MergeRequest
     public string? Reason { get; init; }
 }
 
-/// <summary>The ids and keys of a customer.</summary>
-/// <param name="CustomerId">The current id.</param>
-/// <param name="HasAccount">Whether the current id is the shop's own, and not derived from a key.</param>
-/// <param name="MergedIds">The former ids, which keep working.</param>
-/// <param name="Keys">The e-mail addresses, phone numbers and payment provider ids.</param>
-/// <param name="PossibleDuplicates">Up to 20 other customers who have one of these keys.</param>
-internal sealed record CustomerIdentity(
-    string CustomerId,
-    bool HasAccount,
-    IReadOnlyList<string> MergedIds,
-    IReadOnlyList<HashedKey> Keys,
-    IReadOnlyList<CustomerMatch> PossibleDuplicates);
-
-/// <summary>A key of a customer.</summary>
-/// <param name="Kind">"email", "phone" or "payment".</param>
-/// <param name="Hash">The keyed hash.</param>
-internal sealed record HashedKey(string Kind, string Hash)
+/// <summary>Lists each of a person's keys once.</summary>
+internal static class HashedKeys
 {
     // A row with only one of the two hashes repeats a row that has both.
     public static HashedKey[] From(Person person) =>

@@ -70,7 +70,7 @@ internal sealed class SenderStore(NpgsqlDataSource database, ApiKeys keys, TimeP
         Sender Summarize(IGrouping<string, Row> hours)
         {
             DateTimeOffset[] times = [.. hours.Select(hour => hour.LastLiveAt).OfType<DateTimeOffset>()];
-            var deadline = Sender.GetDeadline(times);
+            var deadline = Silences.GetDeadline(times);
             return new Sender(
                 hours.Key,
                 keys.IsPublic(hours.Key),
@@ -80,7 +80,7 @@ internal sealed class SenderStore(NpgsqlDataSource database, ApiKeys keys, TimeP
                 hours.Sum(hour => hour.Rejected),
                 deadline,
                 IsSilent: deadline < now,
-                Silence.Find(times, now));
+                Silences.Find(times, now));
         }
     }
 

@@ -80,7 +80,7 @@ internal static class RejectionEndpoints
         var max = Math.Clamp(limit, 1, MaxPageSize);
         var rows = await rejections.ListAsync(new(reason, state, Math.Max(0, offset)), before, max, cancellation);
         var next = paging.LinkNext(rows, max, row => row.Position);
-        return TypedResults.Ok(new RejectedPage([.. rows.Select(RejectedItem.From)], next));
+        return TypedResults.Ok(new RejectedPage([.. rows.Select(RejectedItems.From)], next));
     }
 
     private static async Task<Ok<IReadOnlyList<RejectionCount>>> SummariseRejected(
@@ -126,7 +126,7 @@ internal static class RejectionEndpoints
 
     private static async Task<Results<Ok<RejectedItem>, ProblemHttpResult>> GetRejected(
         Guid id, RejectionStore rejections, CancellationToken cancellation) =>
-        await rejections.FindAsync(id, cancellation) is { } row ? TypedResults.Ok(RejectedItem.From(row)) : NotFound();
+        await rejections.FindAsync(id, cancellation) is { } row ? TypedResults.Ok(RejectedItems.From(row)) : NotFound();
 
     private static async Task<Results<Ok<RejectedItem>, ProblemHttpResult>> DiscardRejected(
         Guid id, RejectionStore rejections, TimeProvider clock, CancellationToken cancellation)
@@ -137,7 +137,7 @@ internal static class RejectionEndpoints
             null => NotFound(),
             { Line: true } => ApiErrors.Conflict("A single line is never open, so it cannot be discarded."),
             { DiscardedAt: null } => ApiErrors.Conflict("The event has already been replayed."),
-            var row => TypedResults.Ok(RejectedItem.From(row)),
+            var row => TypedResults.Ok(RejectedItems.From(row)),
         };
     }
 
@@ -164,43 +164,8 @@ internal static class RejectionEndpoints
 /// <param name="Discarded">The number of events discarded.</param>
 internal sealed record DiscardedEvents(int Discarded);
 
-/// <summary>A page of rejections.</summary>
-/// <param name="Items">The rejections, newest first.</param>
-/// <param name="Next">Cursor of the next page; null if this is the last.</param>
-internal sealed record RejectedPage(IReadOnlyList<RejectedItem> Items, string? Next);
-
-/// <summary>A rejected event or line.</summary>
-/// <param name="Id">The id for replaying it.</param>
-/// <param name="Line">Whether only one line of an order or refund was rejected.</param>
-/// <param name="EventId">The id that Ecom gave the event.</param>
-/// <param name="ReceivedAt">The time of receipt.</param>
-/// <param name="Client">The client name of the API key that sent it.</param>
-/// <param name="MessageId">The sender's id of the event.</param>
-/// <param name="Kind">The kind of event.</param>
-/// <param name="Reason">The code of the rejection reason.</param>
-/// <param name="Path">The field that caused the rejection.</param>
-/// <param name="Detail">An explanation of the rejection.</param>
-/// <param name="Payload">The event as it was sent, with personal values sealed. Null if it was not stored.</param>
-/// <param name="ReplayedAt">The time at which it was replayed.</param>
-/// <param name="ReplayedEventId">The id of the event that the replay created.</param>
-/// <param name="DiscardedAt">The time at which it was discarded.</param>
-/// <param name="Waiting">Whether it is replayed automatically when its order or exchange rate arrives.</param>
-internal sealed record RejectedItem(
-    Guid Id,
-    bool Line,
-    Guid EventId,
-    DateTimeOffset ReceivedAt,
-    string Client,
-    string MessageId,
-    string Kind,
-    string Reason,
-    string Path,
-    string? Detail,
-    [property: AnyJson] JsonElement? Payload,
-    DateTimeOffset? ReplayedAt,
-    Guid? ReplayedEventId,
-    DateTimeOffset? DiscardedAt,
-    bool Waiting)
+/// <summary>Describes stored rejections.</summary>
+internal static class RejectedItems
 {
     public static RejectedItem From(StoredRejection row) => new(
         row.Id, row.Line, row.EventId, row.ReceivedAt, row.Client, row.MessageId, row.Kind, row.Reason, row.Path,

@@ -260,25 +260,3 @@ internal sealed record StoredRejection
     /// <inheritdoc cref="WaitingEvent.Parsed"/>
     public string? Parsed { get; init; }
 }
-
-/// <summary>The number of rejections with one reason.</summary>
-internal sealed record RejectionCount
-{
-    /// <summary>The code of the rejection reason.</summary>
-    public required string Reason { get; init; }
-
-    /// <summary>The number of rejected events.</summary>
-    public required long Events { get; init; }
-
-    /// <summary>The number of rejected lines.</summary>
-    public required long Lines { get; init; }
-
-    /// <summary>The number of rejections that have been replayed.</summary>
-    public required long Replayed { get; init; }
-
-    /// <summary>The number of events that have been discarded.</summary>
-    public required long Discarded { get; init; }
-
-    /// <summary>The time of the newest rejection.</summary>
-    public required DateTimeOffset LastReceivedAt { get; init; }
-}

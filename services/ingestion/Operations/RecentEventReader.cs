@@ -52,30 +52,3 @@ internal sealed class RecentEventReader(NpgsqlDataSource database)
         return await connection.QueryLogAsync<RecentEvent>(sql, parameters, cancellation);
     }
 }
-
-/// <summary>A summary of an accepted event.</summary>
-internal sealed record RecentEvent
-{
-    public required Guid EventId { get; init; }
-
-    public required string Kind { get; init; }
-
-    public required string? Subject { get; init; }
-
-    /// <summary>The client name of the API key that sent it.</summary>
-    public required string Client { get; init; }
-
-    public required string? CustomerId { get; init; }
-
-    public required string? AnonymousId { get; init; }
-
-    public required DateTimeOffset OccurredAt { get; init; }
-
-    public required DateTimeOffset ReceivedAt { get; init; }
-
-    /// <summary>Whether it is imported history.</summary>
-    public required bool Backfill { get; init; }
-
-    /// <summary>The W3C trace context of the request.</summary>
-    public required string? TraceParent { get; init; }
-}

@@ -37,7 +37,7 @@ internal static class ShopEndpoints
                 + "time zone must be one that PostgreSQL knows and reads in the same way.");
     }
 
-    private static ShopDescription GetShop(Shop shop) => ShopDescription.From(shop.Description);
+    private static ShopDescription GetShop(Shop shop) => ShopDescriptions.From(shop.Description);
 
     private static async Task<Results<Ok<ShopDescription>, ValidationProblem, ProblemHttpResult>> PutShop(
         ShopDescription requested,
@@ -54,7 +54,7 @@ internal static class ShopEndpoints
             return ApiErrors.Field("", "No setting may be null. Omit a field to use its default.");
         }
 
-        var current = ShopDescription.From(shop.Description);
+        var current = ShopDescriptions.From(shop.Description);
         requested = requested with
         {
             StoreBirthdays = requested.StoreBirthdays ?? current.StoreBirthdays,
@@ -120,65 +120,9 @@ internal static class ShopEndpoints
         title: "The shop was not changed", detail: detail, statusCode: StatusCodes.Status409Conflict);
 }
 
-/// <summary>The shop's settings.</summary>
-/// <example>
-/// {"name": "Tea Shop", "country": "GB", "timeZone": "Europe/London", "baseCurrency": "GBP", "languages": ["en"],
-///  "rates": [{"currency": "EUR", "rate": 0.85}]}
-/// </example>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ShopDescription
+/// <summary>Converts between the shop's description in the API and its options.</summary>
+internal static class ShopDescriptions
 {
-    /// <summary>The shop's display name.</summary>
-    public string Name { get; init; } = "";
-
-    /// <summary>The ISO 3166 code of the shop's main market.</summary>
-    public string Country { get; init; } = "";
-
-    /// <summary>The IANA name of the shop's time zone, for example "Europe/Berlin".</summary>
-    public string TimeZone { get; init; } = "UTC";
-
-    /// <summary>ISO 4217 code of the currency that all amounts are converted to.</summary>
-    public string BaseCurrency { get; init; } = "GBP";
-
-    /// <summary>The languages of the shop's pages, with the main one first.</summary>
-    public IReadOnlyList<string> Languages { get; init; } = [];
-
-    /// <summary>The exchange rates of other currencies to the base currency.</summary>
-    public IReadOnlyList<CurrencyRate> Rates { get; init; } = [];
-
-    /// <summary>The names of the custom events that are counted per customer.</summary>
-    public IReadOnlyList<string> Events { get; init; } = [];
-
-    /// <summary>Whether the day and month of birth are stored. It is off until set, and unchanged if omitted.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public bool? StoreBirthdays { get; init; }
-
-    /// <summary>
-    /// Whether names, addresses and phone numbers are stored. False also deletes them. It is unchanged if omitted.
-    /// </summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public bool? StoreContacts { get; init; }
-
-    /// <summary>
-    /// The address of an order in the shop's admin pages, with {id} for its number. It is unchanged if omitted.
-    /// </summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? OrderUrl { get; init; }
-
-    /// <summary>
-    /// The address of a customer in the shop's admin pages, with {id} for their id. It is unchanged if omitted.
-    /// </summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? CustomerUrl { get; init; }
-
-    /// <summary>Whether the catalogue's prices include tax. It is unchanged if omitted.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public bool? PricesIncludeTax { get; init; }
-
-    /// <summary>The default tax rate, such as 0.19 for 19%. It is unchanged if omitted.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public decimal? TaxRate { get; init; }
-
     public static ShopDescription From(ShopOptions options) => new()
     {
         Name = options.Name,
@@ -196,25 +140,25 @@ internal sealed record ShopDescription
         TaxRate = options.TaxRate,
     };
 
-    public bool HasNull() =>
-        Name is null || Country is null || TimeZone is null || BaseCurrency is null
-        || Languages is null || Rates is null || Events is null
-        || Rates.Any(rate => rate.Currency is null);
+    public static bool HasNull(this ShopDescription shop) =>
+        shop.Name is null || shop.Country is null || shop.TimeZone is null || shop.BaseCurrency is null
+        || shop.Languages is null || shop.Rates is null || shop.Events is null
+        || shop.Rates.Any(rate => rate.Currency is null);
 
-    public ShopOptions ToOptions() => new()
+    public static ShopOptions ToOptions(this ShopDescription shop) => new()
     {
-        Name = Name,
-        Country = Country,
-        TimeZone = TimeZone,
-        BaseCurrency = BaseCurrency,
-        Languages = Languages,
-        Rates = Rates,
-        Events = Events,
-        StoreBirthdays = StoreBirthdays,
-        StoreContacts = StoreContacts,
-        OrderUrl = OrderUrl,
-        CustomerUrl = CustomerUrl,
-        PricesIncludeTax = PricesIncludeTax,
-        TaxRate = TaxRate,
+        Name = shop.Name,
+        Country = shop.Country,
+        TimeZone = shop.TimeZone,
+        BaseCurrency = shop.BaseCurrency,
+        Languages = shop.Languages,
+        Rates = shop.Rates,
+        Events = shop.Events,
+        StoreBirthdays = shop.StoreBirthdays,
+        StoreContacts = shop.StoreContacts,
+        OrderUrl = shop.OrderUrl,
+        CustomerUrl = shop.CustomerUrl,
+        PricesIncludeTax = shop.PricesIncludeTax,
+        TaxRate = shop.TaxRate,
     };
 }

@@ -18,7 +18,7 @@ internal sealed class ShopPublisher(
         var file = new ConfigurationBuilder().AddJsonStream(stream).Build().Get<ShopOptions>() ?? new ShopOptions();
         return file.Problems().FirstOrDefault() is ({ } field, var problem)
             ? throw new InvalidDataException($"{path}, {field}: {problem}")
-            : ShopDescription.From(file);
+            : ShopDescriptions.From(file);
     }
 
     protected override Task<string?> ReadAsync(CancellationToken cancellation) => store.ReadAsync(cancellation);

@@ -89,7 +89,7 @@ internal sealed class OrderMessages(ReadEvent cause)
         // On a shared browser, the time of the order decides whose event it is.
         var placedAt = owner.Customer is null ? (next.Order ?? changed.Previous.Order)?.PlacedAt : null;
         var changedAt = cause.Order.UpdatedAt ?? cause.OccurredAt;
-        if (placedAt is not null && OrderRevision.From(changed, changedAt) is not null)
+        if (placedAt is not null && OrderRevisions.From(changed, changedAt) is not null)
         {
             (history.GuestEditTimes ??= [])[changed.Version] = changedAt;
         }

@@ -104,7 +104,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
     {
         var rows = await connection.QueryAsync<string>(
             $"select history from orders where {IsOwned} order by placed_at", scope, cancellation);
-        return [.. rows.Select(Parse).Select(OrderResponse.From)];
+        return [.. rows.Select(Parse).Select(OrderResponses.From)];
     }
 
     /// <summary>Empties a customer's histories. What remains keeps a repeated order from counting again.</summary>
@@ -146,7 +146,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
         [
             .. rows.Select(row => (Change: Outbox.Deserialize<OrderChanged>(row.Body), row.At))
                 .OrderBy(row => row.Change.Version)
-                .Select(row => OrderRevision.From(row.Change, row.At)).OfType<OrderRevision>(),
+                .Select(row => OrderRevisions.From(row.Change, row.At)).OfType<OrderRevision>(),
         ];
     }
 

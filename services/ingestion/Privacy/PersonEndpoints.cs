@@ -93,7 +93,7 @@ internal sealed class PersonEndpoints(
             .. orders.Union(orders.Select(id => id.ToUpperInvariant()))
                 .Select(id => new PersonRequest { OrderId = id }),
         ];
-        var (matches, hashes) = (new List<PersonMatch>(), new List<string>());
+        var (matches, hashes) = (new List<FoundPerson>(), new List<string>());
         PersonRequest? erased = null;
         foreach (var reading in readings.Where(one => one.FindError(personal, clock.GetUtcNow()) is null))
         {
@@ -120,7 +120,8 @@ internal sealed class PersonEndpoints(
         matches = [.. matches.DistinctBy(match => match.CustomerId ?? match.Key.Id)];
         var isAmbiguous = matches.Count(match => !match.NeedsCheck) > 1;
         return Results.Ok(new PersonSearchResult(
-            matches.ConvertAll(one => one with { NeedsCheck = one.NeedsCheck || one.MayBeTyped || isAmbiguous }),
+            matches.ConvertAll(one => new PersonMatch(
+                one.CustomerId, one.MatchedBy, one.NeedsCheck || one.MayBeTyped || isAmbiguous, one.Request)),
             erased,
             await requests.FindAsync([.. hashes], cancellation)));
     }
@@ -249,13 +250,6 @@ internal sealed record PersonSearch
     [Required]
     public string? Text { get; init; }
 }
-
-/// <summary>The people and requests that a search found.</summary>
-/// <param name="People">The customers and guests who match.</param>
-/// <param name="Erased">If the text names an erased person, the body that reinstates them.</param>
-/// <param name="Requests">The requests that are registered under the text, newest first.</param>
-internal sealed record PersonSearchResult(
-    IReadOnlyList<PersonMatch> People, PersonRequest? Erased, IReadOnlyList<PrivacyRequest> Requests);
 
 /// <summary>Everything that Ecom stores about a person.</summary>
 /// <param name="RequestId">The export's id in the register.</param>

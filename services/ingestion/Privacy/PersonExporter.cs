@@ -64,10 +64,3 @@ internal sealed class PersonExporter(PersonScopeStore scopes, CustomerDataStore 
             + string.Concat(browsers.Select(browser => $"&anonymousId={Uri.EscapeDataString(browser)}"));
     }
 }
-
-/// <summary>What an erasure would cover and keep.</summary>
-/// <param name="Browsers">The number of browsers that would be erased completely.</param>
-/// <param name="SharedBrowsers">The number of browsers on which only the person's own periods would be erased.</param>
-/// <param name="OpenCases">The number of open fraud cases, or null if fraud is unavailable.</param>
-/// <param name="LegalHold">The evidence of confirmed fraud that would be kept.</param>
-internal sealed record ErasurePreview(int Browsers, int SharedBrowsers, int? OpenCases, LegalHold? LegalHold);

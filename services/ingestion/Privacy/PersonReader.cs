@@ -23,7 +23,7 @@ internal sealed class PersonReader(
     PersonalData personal)
 {
     /// <summary>Returns the candidates. At most one of them needs no check.</summary>
-    public async Task<List<PersonMatch>> FindAsync(PersonRequest request, CancellationToken cancellation)
+    public async Task<List<FoundPerson>> FindAsync(PersonRequest request, CancellationToken cancellation)
     {
         const string Emails =
             "select distinct value_hash from customer_keys where customer_id = @id and kind = 'email'";
@@ -43,10 +43,10 @@ internal sealed class PersonReader(
         return matches;
     }
 
-    private static PersonMatch Suggest(string id, string matchedBy) =>
+    private static FoundPerson Suggest(string id, string matchedBy) =>
         new(id, matchedBy, true, new PersonRequest { CustomerId = id }, new PersonKey(id));
 
-    private async Task<List<PersonMatch>> FindByIdAsync(PersonRequest request, CancellationToken cancellation)
+    private async Task<List<FoundPerson>> FindByIdAsync(PersonRequest request, CancellationToken cancellation)
     {
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var key = new PersonKey(request.GetId()!);
@@ -66,7 +66,7 @@ internal sealed class PersonReader(
     }
 
     // The first hash is that of the address itself.
-    private async Task<List<PersonMatch>> FindByEmailAsync(
+    private async Task<List<FoundPerson>> FindByEmailAsync(
         PersonRequest request, string[] hashes, CancellationToken cancellation)
     {
         const string Buyers = $"""
@@ -135,7 +135,7 @@ internal sealed class PersonReader(
         return [.. holders.Select(id => merged.GetValueOrDefault(id, id)).Distinct()];
     }
 
-    private async Task<List<PersonMatch>> FindByOrderAsync(
+    private async Task<List<FoundPerson>> FindByOrderAsync(
         PersonRequest request, string[] hashes, CancellationToken cancellation)
     {
         var payments = await assessed.CopyAsync(new BuyerSearch(null, request.OrderId), cancellation);
@@ -157,7 +157,7 @@ internal sealed class PersonReader(
             : order.IsGuest);
     }
 
-    private async Task<List<PersonMatch>> FindBuyersAsync(
+    private async Task<List<FoundPerson>> FindBuyersAsync(
         PersonRequest request, string[] hashes, BuyerPayment? paid, CancellationToken cancellation)
     {
         const string Email = "select email_hash from buyer_emails where order_id = @OrderId order by at desc limit 1";
@@ -196,19 +196,10 @@ internal sealed class PersonReader(
     }
 }
 
-/// <summary>A customer or guest whom a search found.</summary>
-/// <param name="CustomerId">The customer's current id, or null for a guest.</param>
-/// <param name="MatchedBy">
-/// "id", "email", "order", "browser", "checkout" for an address typed there, or "address" for one that only rejected
-/// events or a mail tool can have.
-/// </param>
-/// <param name="NeedsCheck">Whether this could be someone else, such as another user of the same browser.</param>
-/// <param name="Request">The body that selects this person in an export or erasure.</param>
-/// <param name="Key">What is known about the person.</param>
-internal sealed record PersonMatch(
-    string? CustomerId, string MatchedBy, bool NeedsCheck, PersonRequest Request, [property: JsonIgnore] PersonKey Key)
+/// <summary>A person whom a request may mean, with the key to their data.</summary>
+internal sealed record FoundPerson(
+    string? CustomerId, string MatchedBy, bool NeedsCheck, PersonRequest Request, PersonKey Key)
 {
     /// <summary>Whether a guest may have placed the order with the account's address. A search warns of it.</summary>
-    [JsonIgnore]
     public bool MayBeTyped { get; init; }
 }

@@ -30,7 +30,7 @@ internal sealed class CatalogueReader(NpgsqlDataSource database)
     public async Task<CatalogueEntry?> FindAsync(string id, CancellationToken cancellation) =>
         await database.QueryAsync<(string, DateTime?, DateTime?)>(
             $"{ProductRow.Select} from products p where product_id = @id", new { id }, cancellation) is [var row]
-            ? CatalogueEntry.From(ProductRow.Parse(row))
+            ? CatalogueEntries.From(ProductRow.Parse(row))
             : null;
 
     /// <summary>Reads the products that follow an id, in the order of their ids.</summary>
@@ -60,6 +60,6 @@ internal sealed class CatalogueReader(NpgsqlDataSource database)
             arguments,
             cancellation);
         var total = await database.ExecuteScalarAsync<long>($"select count(*) {matching}", arguments, cancellation);
-        return ([.. rows.Select(ProductRow.Parse).Select(CatalogueEntry.From)], total);
+        return ([.. rows.Select(ProductRow.Parse).Select(CatalogueEntries.From)], total);
     }
 }

@@ -1,3 +1,4 @@
+using Ecom.Api.Messaging;
 using Ecom.Hosting.OpenApi;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Builder;
@@ -42,7 +43,7 @@ internal static class DiscardEndpoints
         }
 
         return discarded
-            ? TypedResults.Ok(ErrorItem.From(row))
+            ? TypedResults.Ok(ErrorResponses.ToItem(row))
             : TypedResults.Problem(
                 title: "Already handled",
                 detail: $"It was {row.State} by {row.HandledBy} at {row.HandledAt:u}. There is nothing left to do.",

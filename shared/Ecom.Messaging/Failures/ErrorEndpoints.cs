@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Globalization;
+using Ecom.Api.Messaging;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -74,12 +75,12 @@ internal static class ErrorEndpoints
         var rows = await parked.ListAsync(filter, position, max, cancellation);
         var counts = await parked.CountAsync(filter, cancellation);
         var next = paging.LinkNext(rows, max, row => row.Position);
-        return TypedResults.Ok(new ErrorPage([.. rows.Select(ErrorItem.From)], next, counts));
+        return TypedResults.Ok(new ErrorPage([.. rows.Select(ErrorResponses.ToItem)], next, counts));
     }
 
     private static async Task<Results<Ok<ErrorDetail>, ProblemHttpResult>> GetError(
         Guid id, ParkedMessages parked, CancellationToken cancellation) =>
-        await parked.FindAsync(id, cancellation) is { } row ? TypedResults.Ok(ErrorDetail.From(row)) : NotFound();
+        await parked.FindAsync(id, cancellation) is { } row ? TypedResults.Ok(ErrorResponses.ToDetail(row)) : NotFound();
 
     private static async Task<Results<Ok<ErrorItem>, ProblemHttpResult>> ReplayError(
         Guid id, HttpContext context, Replay replay, ParkedMessages parked, CancellationToken cancellation)
@@ -88,7 +89,7 @@ internal static class ErrorEndpoints
         {
             return await replay.OneAsync(id, Client(context), cancellation)
                 && await parked.FindAsync(id, cancellation) is { } row
-                    ? TypedResults.Ok(ErrorItem.From(row))
+                    ? TypedResults.Ok(ErrorResponses.ToItem(row))
                     : NotFound();
         }
         catch (Exception error) when (error is RabbitMQClientException or BrokerUnreachableException)

@@ -65,16 +65,3 @@ internal sealed record ParkedMessage
 /// <param name="Type">The full or short name of the message type, for example "OrderPlaced".</param>
 /// <param name="State">"parked", "replayed" or "discarded".</param>
 internal sealed record ParkedFilter(string? Queue, string? Type, string? State);
-
-/// <summary>The number of messages in a queue that failed with the same exception type.</summary>
-internal sealed record ParkedCount
-{
-    /// <summary>Name of the consumer's queue.</summary>
-    public required string Queue { get; init; }
-
-    /// <summary>Full name of the exception.</summary>
-    public required string Fault { get; init; }
-
-    /// <summary>The number of messages.</summary>
-    public required long Messages { get; init; }
-}

@@ -1,3 +1,4 @@
+using Ecom.Api.Messaging;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;

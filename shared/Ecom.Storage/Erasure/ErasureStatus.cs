@@ -1,3 +1,4 @@
+using Ecom.Shops.Privacy;
 using Ecom.Storage.Customers;
 
 namespace Ecom.Storage.Erasure;
@@ -44,9 +45,3 @@ public sealed record DestinationErasure(string Name, DateTimeOffset? FinishedAt,
     /// <summary>The number of contacts that were kept, because they have the person's id but another address.</summary>
     public int? KeptContacts { get; init; }
 }
-
-/// <summary>Evidence of fraud that is kept in spite of an erasure.</summary>
-/// <param name="Until">When the evidence is deleted.</param>
-/// <param name="Reason">Why it is kept.</param>
-/// <param name="Payments">The number of payments that are kept.</param>
-public sealed record LegalHold(DateTimeOffset Until, string Reason, int Payments);

@@ -18,7 +18,7 @@ public sealed record DataClass(string Name, string Description)
     public string? Setting { get; init; }
 
     /// <summary>Whether the period can be set through the API.</summary>
-    public bool IsEditable => Prune is not null;
+    public bool IsEditable { get => field || Prune is not null; init; }
 
     internal Func<DateTimeOffset, CancellationToken, Task>? Prune { get; init; }
 }

@@ -67,7 +67,7 @@ internal static class RetentionEndpoints
 
 /// <summary>The retention periods of a service.</summary>
 /// <param name="Classes">Each class of personal data, with the period that is in effect.</param>
-internal sealed record RetentionPolicy(IReadOnlyList<DataClass> Classes);
+public sealed record RetentionPolicy(IReadOnlyList<DataClass> Classes);
 
 /// <summary>A new retention period.</summary>
 /// <example>{"days": 730}</example>

@@ -38,7 +38,7 @@ internal static class ReferenceTable
         ["Ecom.Shops"] = [],
         ["Ecom.Hosting"] = ["Ecom.Shops"],
         ["Ecom.Storage"] = ["Ecom.Hosting", "Ecom.Shops"],
-        ["Ecom.Messaging"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
+        ["Ecom.Messaging"] = ["Ecom.Api", "Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.OnlineState"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.Webhooks"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.Client"] = [],

@@ -14,7 +14,7 @@ public sealed class OrderRevisionTests
 
         var logged = Assert.Single(Publish(history, 2, editedAt).Events);
 
-        var edit = OrderRevision.From(Assert.IsType<OrderChanged>(logged.Message), logged.OccurredAt)!;
+        var edit = OrderRevisions.From(Assert.IsType<OrderChanged>(logged.Message), logged.OccurredAt)!;
         Assert.Equal(editedAt, edit.WithShopTime(history).EditedAt);
     }
 

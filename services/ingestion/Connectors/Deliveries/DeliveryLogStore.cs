@@ -59,30 +59,6 @@ internal sealed class DeliveryLogStore(NpgsqlDataSource database)
     }
 }
 
-/// <summary>A webhook or a pulled object, and what became of it.</summary>
-internal sealed record DeliveryResponse
-{
-    /// <summary>A number that increases with each delivery.</summary>
-    public required long DeliveryId { get; init; }
-
-    /// <summary>One of webhook, pull and history.</summary>
-    public required string Source { get; init; }
-
-    /// <summary>The webhook's topic, or the name of the pulled list.</summary>
-    public required string Topic { get; init; }
-
-    /// <summary>The order's number, the product's name or the vendor's id. Null for customers.</summary>
-    public required string? Subject { get; init; }
-
-    public required DateTimeOffset ReceivedAt { get; init; }
-
-    /// <summary>One of pending, waiting, processed, skipped and failed.</summary>
-    public required string State { get; init; }
-
-    /// <summary>The reason for the state.</summary>
-    public required string? Detail { get; init; }
-}
-
 /// <summary>The result of a change to several deliveries.</summary>
 /// <param name="Deliveries">The number of deliveries that were changed.</param>
 internal sealed record ChangedDeliveries(int Deliveries);

@@ -3,16 +3,9 @@ using Ecom.Contracts.Orders;
 
 namespace Ecom.Ingestion.Orders;
 
-/// <summary>An edit or partial cancellation that changed an order's quantities or total.</summary>
-/// <param name="EditedAt">When the shop made the change.</param>
-/// <param name="PreviousTotal">The total before the change.</param>
-/// <param name="Total">The total after the change.</param>
-/// <param name="Lines">The products whose quantity changed.</param>
-internal sealed record OrderRevision(
-    DateTimeOffset EditedAt, Money PreviousTotal, Money Total, IReadOnlyList<QuantityChange> Lines)
+/// <summary>Finds the edits among the changes of an order.</summary>
+internal static class OrderRevisions
 {
-    private int Version { get; init; }
-
     /// <summary>Returns null if something else changed, such as a refund or the customer.</summary>
     public static OrderRevision? From(OrderChanged change, DateTimeOffset loggedAt)
     {
@@ -37,11 +30,8 @@ internal sealed record OrderRevision(
     }
 
     /// <summary>Replaces the time at which a guest's change arrived with the shop's time, if that is known.</summary>
-    public OrderRevision WithShopTime(OrderHistory history) =>
-        this with { EditedAt = history.GuestEditTimes?.GetValueOrDefault(Version, EditedAt) ?? EditedAt };
+    public static OrderRevision WithShopTime(this OrderRevision edit, OrderHistory history) =>
+        history.GuestEditTimes is { } times && times.TryGetValue(edit.Version, out var at)
+            ? edit with { EditedAt = at }
+            : edit;
 }
-
-/// <summary>A change in the ordered quantity of a product.</summary>
-/// <param name="ProductId">The product.</param>
-/// <param name="Quantity">The number of units added. It is negative if units were removed.</param>
-internal sealed record QuantityChange(string ProductId, int Quantity);

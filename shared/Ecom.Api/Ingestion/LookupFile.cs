@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
 using Ecom.Shops.Cleaning;
 
-namespace Ecom.Ingestion.Lookups;
+namespace Ecom.Api.Ingestion;
 
 /// <summary>A look-up file that is in use.</summary>
-internal sealed record LookupFile
+public sealed record LookupFile
 {
     /// <summary>ip-countries, ip-proxies, card-ranges or disposable-domains.</summary>
     public required string Name { get; init; }
@@ -30,14 +30,14 @@ internal sealed record LookupFile
 /// <summary>A value to look up.</summary>
 /// <example>{"value": "203.0.113.7"}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record LookupRequest
+public sealed record LookupRequest
 {
     /// <summary>An IP address, the first six to eight digits of a card, or an e-mail address or domain.</summary>
     public required string? Value { get; init => field = CleanText.Clean(value); }
 }
 
 /// <summary>The fields that a payment with the value would get. A field is null if no file supplies it.</summary>
-internal sealed record LookupResult
+public sealed record LookupResult
 {
     /// <summary>The ISO 3166 code of the country of the IP address.</summary>
     public string? IpCountry { get; init; }

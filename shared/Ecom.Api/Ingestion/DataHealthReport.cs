@@ -1,10 +1,10 @@
-namespace Ecom.Ingestion.DataHealth;
+namespace Ecom.Api.Ingestion;
 
 /// <summary>The problems in the incoming data, each with what to do next.</summary>
 /// <param name="Senders">The senders of the last 30 days, those that need attention first.</param>
 /// <param name="Products">How well the newest events match the catalogue.</param>
 /// <param name="Customers">How well the newest orders match known customers.</param>
-internal sealed record DataHealthReport(
+public sealed record DataHealthReport(
     IReadOnlyList<Sender> Senders, ProductHealth Products, CustomerHealth Customers);
 
 /// <summary>How well the newest events match the catalogue.</summary>
@@ -14,7 +14,7 @@ internal sealed record DataHealthReport(
 /// <param name="UnknownEvents">The number of those events whose product or group is not in the catalogue.</param>
 /// <param name="UnknownCount">The number of different unknown ids.</param>
 /// <param name="Unknown">Up to 100 of these ids, those with the most order lines first.</param>
-internal sealed record ProductHealth(
+public sealed record ProductHealth(
     int OrderLines,
     int UnknownOrderLines,
     int Events,
@@ -29,13 +29,13 @@ internal sealed record ProductHealth(
 /// <param name="Client">The sender that used it last.</param>
 /// <param name="LastSeenAt">When it last arrived.</param>
 /// <param name="Advice">What to do next.</param>
-internal sealed record UnknownProduct(
+public sealed record UnknownProduct(
     string ProductId, int OrderLines, int Events, string Client, DateTimeOffset LastSeenAt, string Advice);
 
 /// <summary>How well the newest orders match known customers.</summary>
 /// <param name="Orders">The number of orders that were checked.</param>
 /// <param name="Unmatched">The kinds of unmatched buyers that occur. An order counts towards at most one.</param>
-internal sealed record CustomerHealth(int Orders, IReadOnlyList<UnmatchedCustomers> Unmatched);
+public sealed record CustomerHealth(int Orders, IReadOnlyList<UnmatchedCustomers> Unmatched);
 
 /// <summary>Buyers whose orders are not joined with their other activity.</summary>
 /// <param name="Reason">
@@ -45,7 +45,7 @@ internal sealed record CustomerHealth(int Orders, IReadOnlyList<UnmatchedCustome
 /// <param name="Buyers">The number of such buyers.</param>
 /// <param name="Orders">The number of their orders.</param>
 /// <param name="ExampleOrderId">The id of the newest of these orders.</param>
-internal sealed record UnmatchedCustomers(string Reason, int Buyers, int Orders, string ExampleOrderId)
+public sealed record UnmatchedCustomers(string Reason, int Buyers, int Orders, string ExampleOrderId)
 {
     /// <summary>What to do next.</summary>
     public string Advice => Reason switch
@@ -57,3 +57,40 @@ internal sealed record UnmatchedCustomers(string Reason, int Buyers, int Orders,
             + "anonymousId to orders. Until then, these buyers' views do not shape their recommendations.",
     };
 }
+
+/// <summary>A key, import or connector that has sent events or products in the last 30 days.</summary>
+/// <param name="Client">The name of the key, import or connector.</param>
+/// <param name="IsPublic">Whether its key is one for web pages and apps.</param>
+/// <param name="LastEventAt">When its last valid event or product arrived; null if all were rejected.</param>
+/// <param name="LastSeenAt">When anything last arrived from it, valid or not.</param>
+/// <param name="Accepted">The number of events and products that were accepted in the last 30 days.</param>
+/// <param name="Rejected">The number of events and products that were rejected in the last 30 days.</param>
+/// <param name="ExpectedBy">When its next live event is due at the latest; null if it has sent only history.</param>
+/// <param name="IsSilent">Whether that time has passed.</param>
+/// <param name="Silences">Its unusual pauses, oldest first; empty unless it sent live events on five days.</param>
+public sealed record Sender(
+    string Client,
+    bool IsPublic,
+    DateTimeOffset? LastEventAt,
+    DateTimeOffset LastSeenAt,
+    long Accepted,
+    long Rejected,
+    DateTimeOffset? ExpectedBy,
+    bool IsSilent,
+    IReadOnlyList<Silence> Silences)
+{
+    /// <summary>What to do next; null if the sender needs no attention.</summary>
+    public string? Advice =>
+        LastEventAt is null || SendsOnlyRejected
+            ? "Its events arrive but are rejected. Open the rejected events to see why."
+        : !IsSilent ? null
+        : IsPublic ? "Check that your pages still load the snippet, and that the key is valid for your shop's address."
+        : "Check that the sender is running, and that its key or the connector's credentials are still valid.";
+
+    private bool SendsOnlyRejected => IsSilent && LastSeenAt > ExpectedBy && LastSeenAt > LastEventAt;
+}
+
+/// <summary>An unusually long pause of a regular sender.</summary>
+/// <param name="From">When its last live event before the pause arrived.</param>
+/// <param name="To">When it resumed, to within an hour; null if it is still silent.</param>
+public sealed record Silence(DateTimeOffset From, DateTimeOffset? To);

@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
-using Ecom.Storage.Erasure;
+using Ecom.Shops.Privacy;
 
-namespace Ecom.Ingestion.Privacy;
+namespace Ecom.Api.Ingestion;
 
 /// <summary>An entry in the register of privacy requests.</summary>
-internal sealed record PrivacyRequest
+public sealed record PrivacyRequest
 {
     public const string Export = "export";
     public const string Erasure = "erasure";
@@ -70,7 +70,7 @@ internal sealed record PrivacyRequest
 /// <param name="Name">The name of the service or destination.</param>
 /// <param name="ConfirmedAt">When it finished, or null if it has not.</param>
 /// <param name="Error">Why it has not finished. With a time, Ecom has stopped waiting for a destination.</param>
-internal sealed record Confirmation(string Name, DateTimeOffset? ConfirmedAt = null, string? Error = null)
+public sealed record Confirmation(string Name, DateTimeOffset? ConfirmedAt = null, string? Error = null)
 {
     /// <summary>The number of contacts that a mail tool has deleted.</summary>
     public int? DeletedContacts { get; init; }

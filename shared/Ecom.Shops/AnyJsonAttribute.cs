@@ -1,4 +1,4 @@
-namespace Ecom.Hosting.OpenApi;
+namespace Ecom.Shops;
 
 /// <summary>Documents a <c>JsonElement</c> property as any JSON value. Without it, the value is an object.</summary>
 [AttributeUsage(AttributeTargets.Property)]

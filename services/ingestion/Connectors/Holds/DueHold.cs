@@ -2,28 +2,6 @@ using Ecom.Ingestion.Connectors.Pulls;
 
 namespace Ecom.Ingestion.Connectors.Holds;
 
-/// <summary>An order that was flagged for fraud, and its state in the shop.</summary>
-internal sealed record OrderHold
-{
-    /// <summary>The order's number.</summary>
-    public required string OrderId { get; init; }
-
-    /// <summary>The connector of its shop.</summary>
-    public required string ConnectorId { get; init; }
-
-    /// <summary>One of holding, held, not_held, releasing and released.</summary>
-    public required string State { get; init; }
-
-    /// <summary>Why the last attempt failed, or what is left to do in the shop.</summary>
-    public required string? Detail { get; init; }
-
-    /// <summary>When the state last changed.</summary>
-    public required DateTimeOffset ChangedAt { get; init; }
-
-    /// <summary>When the next attempt is due, or null if nothing is left to write.</summary>
-    public required DateTimeOffset? NextAt { get; init; }
-}
-
 /// <summary>The states of a hold.</summary>
 internal static class HoldStates
 {

@@ -1,11 +1,11 @@
-namespace Ecom.Ingestion.Connectors.Comparisons;
+namespace Ecom.Api.Ingestion;
 
 /// <summary>A connector's orders beside those that its vendor lists. For Stripe, they are successful charges.</summary>
 /// <param name="ComparedAt">When the comparison ended; null until the first one has.</param>
 /// <param name="Months">The months that have orders, newest first.</param>
 /// <param name="DifferingOrders">The number of orders that still differ.</param>
 /// <param name="Differences">The newest 200 of those orders.</param>
-internal sealed record VendorComparison(
+public sealed record VendorComparison(
     DateTimeOffset? ComparedAt,
     IReadOnlyList<ComparedMonth> Months,
     int DifferingOrders,
@@ -18,7 +18,7 @@ internal sealed record VendorComparison(
 /// <param name="Orders">The number of orders that Ecom counts.</param>
 /// <param name="VendorSales">The vendor's totals less the money paid back, in minor units.</param>
 /// <param name="Sales">Ecom's totals less the money paid back, in minor units.</param>
-internal sealed record ComparedMonth(
+public sealed record ComparedMonth(
     DateOnly Month, string Currency, int VendorOrders, int Orders, long VendorSales, long Sales);
 
 /// <summary>An order that explains a difference.</summary>
@@ -28,5 +28,5 @@ internal sealed record ComparedMonth(
 /// <param name="VendorSales">Its amount at the vendor in minor units; null if it does not count there.</param>
 /// <param name="Sales">Its amount in Ecom in minor units; null if it does not count there.</param>
 /// <param name="Reason">Why it differs.</param>
-internal sealed record DifferingOrder(
+public sealed record DifferingOrder(
     string OrderId, DateOnly Day, string Currency, long? VendorSales, long? Sales, string Reason);

@@ -1,4 +1,4 @@
-namespace Ecom.Ingestion.Connectors;
+namespace Ecom.Api.Ingestion;
 
 /// <summary>A connector, without its secrets.</summary>
 /// <param name="ConnectorId">The connector's name.</param>
@@ -10,7 +10,7 @@ namespace Ecom.Ingestion.Connectors;
 /// <param name="Failed">The number of deliveries that need attention.</param>
 /// <param name="Webhooks">The state of the webhooks.</param>
 /// <param name="Pull">The state of the pulls, or null if the connector has no API credentials.</param>
-internal sealed record ConnectorResponse(
+public sealed record ConnectorResponse(
     string ConnectorId,
     string Vendor,
     string Status,
@@ -26,36 +26,6 @@ internal sealed record ConnectorResponse(
 
     /// <summary>Why an order could not be held or released, or null. It is tried again.</summary>
     public string? HoldError { get; init; }
-
-    public static ConnectorResponse From(
-        Connector connector, ConnectorActivity activity, string? publicUrl, DateTimeOffset now)
-    {
-        var (settings, state) = (connector.Settings, connector.Pull);
-        var webhooks = new WebhookStatus(
-            connector.GetWebhookUrl(publicUrl),
-            connector.Secrets.WebhookSecret is not null,
-            activity.LastWebhookAt,
-            activity.RejectedAt < activity.LastWebhookAt || activity.RejectedAt < now.AddDays(-1)
-                ? null : activity.Rejection);
-        var isRunning = !settings.Paused && state.Error is null && (state.Requests.Count > 0 || state.NextAt <= now);
-        var nextAt = state.NextAt > now ? state.NextAt : (DateTimeOffset?)null;
-        var pull = !connector.CanPull ? null : new PullStatus(
-            isRunning, state.Objects, state.FinishedAt, nextAt, state.Error, state.Warnings);
-        var holdError = settings.HoldOrders ? activity.HoldError : null;
-        var status = settings.Paused ? "paused"
-            : pull is null && !webhooks.HasSecret ? "incomplete"
-            : (pull?.Error ?? webhooks.Error ?? holdError) is not null || activity.Failed > 0 ? "attention"
-            : pull is not null && state.IsHistory ? "loading"
-            : pull is null && webhooks.LastReceivedAt is null ? "waiting"
-            : "connected";
-        return new ConnectorResponse(
-            connector.Id, connector.Protocol.Name, status, settings.Url, settings.CashOnDelivery, activity.Pending,
-            activity.Failed, webhooks, pull)
-        {
-            HoldOrders = settings.HoldOrders,
-            HoldError = holdError,
-        };
-    }
 }
 
 /// <summary>The state of a connector's webhooks.</summary>
@@ -63,7 +33,7 @@ internal sealed record ConnectorResponse(
 /// <param name="HasSecret">Whether a signing secret is stored.</param>
 /// <param name="LastReceivedAt">When the last valid webhook arrived.</param>
 /// <param name="Error">Why the latest webhook was rejected, if that happened within the last day.</param>
-internal sealed record WebhookStatus(string Url, bool HasSecret, DateTimeOffset? LastReceivedAt, string? Error);
+public sealed record WebhookStatus(string Url, bool HasSecret, DateTimeOffset? LastReceivedAt, string? Error);
 
 /// <summary>The state of a connector's pulls.</summary>
 /// <param name="Running">Whether a pull is in progress or due.</param>
@@ -72,10 +42,60 @@ internal sealed record WebhookStatus(string Url, bool HasSecret, DateTimeOffset?
 /// <param name="NextAt">When the next pull or attempt starts.</param>
 /// <param name="Error">Why the pull has stopped, and what to do.</param>
 /// <param name="Warnings">What the credentials cannot read.</param>
-internal sealed record PullStatus(
+public sealed record PullStatus(
     bool Running,
     long Objects,
     DateTimeOffset? FinishedAt,
     DateTimeOffset? NextAt,
     string? Error,
     IReadOnlyList<string> Warnings);
+
+/// <summary>A webhook or a pulled object, and what became of it.</summary>
+public sealed record DeliveryResponse
+{
+    /// <summary>A number that increases with each delivery.</summary>
+    public required long DeliveryId { get; init; }
+
+    /// <summary>One of webhook, pull and history.</summary>
+    public required string Source { get; init; }
+
+    /// <summary>The webhook's topic, or the name of the pulled list.</summary>
+    public required string Topic { get; init; }
+
+    /// <summary>The order's number, the product's name or the vendor's id. Null for customers.</summary>
+    public required string? Subject { get; init; }
+
+    public required DateTimeOffset ReceivedAt { get; init; }
+
+    /// <summary>One of pending, waiting, processed, skipped and failed.</summary>
+    public required string State { get; init; }
+
+    /// <summary>The reason for the state.</summary>
+    public required string? Detail { get; init; }
+}
+
+/// <summary>An order that was flagged for fraud, and its state in the shop.</summary>
+public sealed record OrderHold
+{
+    /// <summary>The order's number.</summary>
+    public required string OrderId { get; init; }
+
+    /// <summary>The connector of its shop.</summary>
+    public required string ConnectorId { get; init; }
+
+    /// <summary>One of holding, held, not_held, releasing and released.</summary>
+    public required string State { get; init; }
+
+    /// <summary>Why the last attempt failed, or what is left to do in the shop.</summary>
+    public required string? Detail { get; init; }
+
+    /// <summary>When the state last changed.</summary>
+    public required DateTimeOffset ChangedAt { get; init; }
+
+    /// <summary>When the next attempt is due, or null if nothing is left to write.</summary>
+    public required DateTimeOffset? NextAt { get; init; }
+}
+
+/// <summary>A link to the shop's admin pages.</summary>
+/// <param name="Url">The address, or null if neither the shop's settings nor a connector give one.</param>
+public sealed record AdminLink(string? Url);

@@ -1,9 +1,7 @@
 namespace Ecom.Ingestion.DataHealth;
 
-/// <summary>An unusually long pause of a regular sender.</summary>
-/// <param name="From">When its last live event before the pause arrived.</param>
-/// <param name="To">When it resumed, to within an hour; null if it is still silent.</param>
-internal sealed record Silence(DateTimeOffset From, DateTimeOffset? To)
+/// <summary>Tells the unusual pauses of a sender from its usual ones.</summary>
+internal static class Silences
 {
     private const int MinActiveDays = 5;
     private const int DaysToLearnWeekends = 21;
@@ -25,11 +23,25 @@ internal sealed record Silence(DateTimeOffset From, DateTimeOffset? To)
         TimeSpan GetLength(Silence pause) => (pause.To ?? now) - pause.From;
 
         bool IsUnusual(Silence pause) =>
-            GetLength(pause) > Sender.GetMaxPause(longest.Where(other => other != pause).Select(GetLength), history);
+            GetLength(pause) > GetMaxPause(longest.Where(other => other != pause).Select(GetLength), history);
 
         bool MayBeWeekend(Silence pause) =>
             history.TotalDays < DaysToLearnWeekends
             && GetLength(pause).TotalDays <= MaxWeekendDays
             && (pause.From + (GetLength(pause) / 2)).DayOfWeek is DayOfWeek.Saturday or DayOfWeek.Sunday;
+    }
+
+    /// <summary>Returns when the next event is due, given the last live event of each hour in order.</summary>
+    public static DateTimeOffset? GetDeadline(IReadOnlyList<DateTimeOffset> times) => times.Count == 0
+        ? null
+        : times[^1] + GetMaxPause(times.Zip(times.Skip(1), (from, to) => to - from), times[^1] - times[0]);
+
+    /// <summary>Returns how long a sender may pause, given its other pauses and the length of its history.</summary>
+    public static TimeSpan GetMaxPause(IEnumerable<TimeSpan> pauses, TimeSpan history)
+    {
+        // The longest pause may have been an outage. Nights and weekends repeat, but it takes a week to see them.
+        var pause = pauses.OrderDescending().Take(2).LastOrDefault();
+        var minimum = TimeSpan.FromHours(history >= TimeSpan.FromDays(7) ? 3 : 36);
+        return 2 * pause > minimum ? 2 * pause : minimum;
     }
 }

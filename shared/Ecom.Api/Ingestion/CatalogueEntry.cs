@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Ecom.Contracts.Catalogue;
 
-namespace Ecom.Ingestion.Products;
+namespace Ecom.Api.Ingestion;
 
 /// <summary>A product as the shop last described it.</summary>
-internal sealed record CatalogueEntry
+public sealed record CatalogueEntry
 {
     /// <summary>The shop's id of the product.</summary>
     public required string ProductId { get; init; }
@@ -83,34 +83,4 @@ internal sealed record CatalogueEntry
 
     /// <summary>Other ids under which events and imports may name the product.</summary>
     public IReadOnlyList<string>? Aliases { get; init; }
-
-    public static CatalogueEntry From(ProductRow row) => new()
-    {
-        ProductId = row.ProductId,
-        Aliases = row.Aliases,
-        Name = row.Name,
-        Brand = row.Brand,
-        Category = row.Category,
-        Price = row.PriceMinor,
-        Currency = row.PriceCurrency,
-        Stock = row.Stock,
-        Active = row.Active,
-        Type = row.Type,
-        Names = row.Names,
-        Group = row.GroupId,
-        GroupName = row.GroupName,
-        Options = row.Options,
-        Categories = row.GetCategories() ?? [],
-        Attributes = row.Attributes,
-        Description = row.Description,
-        ImageUrl = row.ImageUrl,
-        Url = row.Url,
-        Cost = row.CostMinor,
-        CostCurrency = row.CostCurrency,
-        StockByLocation = row.StockReports?.GetLocations(),
-        Components = row.Components,
-        AvailableFrom = row.AvailableFrom,
-        AvailableUntil = row.AvailableUntil,
-        ChangedAt = row.ChangedAt.ToUniversalTime(),
-    };
 }

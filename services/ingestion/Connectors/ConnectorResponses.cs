@@ -1,0 +1,35 @@
+namespace Ecom.Ingestion.Connectors;
+
+/// <summary>Works out a connector's status from its settings and activity.</summary>
+internal static class ConnectorResponses
+{
+    public static ConnectorResponse From(
+        Connector connector, ConnectorActivity activity, string? publicUrl, DateTimeOffset now)
+    {
+        var (settings, state) = (connector.Settings, connector.Pull);
+        var webhooks = new WebhookStatus(
+            connector.GetWebhookUrl(publicUrl),
+            connector.Secrets.WebhookSecret is not null,
+            activity.LastWebhookAt,
+            activity.RejectedAt < activity.LastWebhookAt || activity.RejectedAt < now.AddDays(-1)
+                ? null : activity.Rejection);
+        var isRunning = !settings.Paused && state.Error is null && (state.Requests.Count > 0 || state.NextAt <= now);
+        var nextAt = state.NextAt > now ? state.NextAt : (DateTimeOffset?)null;
+        var pull = !connector.CanPull ? null : new PullStatus(
+            isRunning, state.Objects, state.FinishedAt, nextAt, state.Error, state.Warnings);
+        var holdError = settings.HoldOrders ? activity.HoldError : null;
+        var status = settings.Paused ? "paused"
+            : pull is null && !webhooks.HasSecret ? "incomplete"
+            : (pull?.Error ?? webhooks.Error ?? holdError) is not null || activity.Failed > 0 ? "attention"
+            : pull is not null && state.IsHistory ? "loading"
+            : pull is null && webhooks.LastReceivedAt is null ? "waiting"
+            : "connected";
+        return new ConnectorResponse(
+            connector.Id, connector.Protocol.Name, status, settings.Url, settings.CashOnDelivery, activity.Pending,
+            activity.Failed, webhooks, pull)
+        {
+            HoldOrders = settings.HoldOrders,
+            HoldError = holdError,
+        };
+    }
+}
