@@ -63,9 +63,9 @@ internal static class KeyEndpoints
         }
 
         var keys = (await store.ListAsync(cancellation)).All
-            .Where(key => (status is null || key.Status == status)
-                && (services || !key.Scopes.Contains(Scopes.Service))
-                && $"{key.Name} {key.Id}".Contains(search?.Trim() ?? "", StringComparison.OrdinalIgnoreCase))
+            .Where(key => status is null || key.Status == status)
+            .Where(key => services || !key.Scopes.Contains(Scopes.Service))
+            .Where(key => $"{key.Name} {key.Id}".Contains(search?.Trim() ?? "", StringComparison.OrdinalIgnoreCase))
             .ToArray();
         paging.SetTotal(keys.Length);
         return TypedResults.Ok(

@@ -68,10 +68,12 @@ public abstract record KeyRights
             ? "Anyone can read a key in a page, so collect cannot be combined with another scope."
         : null;
 
+    private static bool IsMalformed(string? origin) =>
+        origin is not { Length: <= MaxOriginLength } || !StoredKey.IsOrigin(origin);
+
     private string? FindOriginError() =>
         Origins?.Length > MaxOrigins ? $"A key can have at most {MaxOrigins}."
-        : Origins?.Where(origin => origin is not { Length: <= MaxOriginLength } || !StoredKey.IsOrigin(origin))
-            .ToArray() is [var wrong, ..]
+        : Origins?.Where(IsMalformed).ToArray() is [var wrong, ..]
             ? $"\"{wrong}\" is not an origin such as https://shop.example."
         : Origins?.Contains(StoredKey.SandboxOrigin) == true && !StoredKey.AllowsSandbox(Scopes ?? [])
             ? "Any site can send from the origin null, so only a key with the scope collect may allow it."

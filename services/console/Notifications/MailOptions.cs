@@ -41,14 +41,15 @@ internal sealed class MailOptions
     {
         var isLocal = Host == "localhost" || (IPAddress.TryParse(Host, out var ip) && IPAddress.IsLoopback(ip));
         var signsIn = !string.IsNullOrEmpty(User);
+        var exposesPassword = signsIn && Security == MailSecurity.None && !isLocal;
+        var hasSender = From is not null && MailboxAddress.TryParse(From, out var from) && from.Domain.Length > 0;
         return string.IsNullOrEmpty(Host) ? null
             : Uri.CheckHostName(Host) == UriHostNameType.Unknown
                 ? "Console:Mail:Host must be a name like smtp.shop.example, without a scheme or a port."
             : Port is < 1 or > IPEndPoint.MaxPort ? "Console:Mail:Port must be between 1 and 65535."
-            : !MailboxAddress.TryParse(From ?? "", out var from) || from.Domain.Length == 0
-                ? "Console:Mail:From must be an address like ecom@shop.example."
+            : !hasSender ? "Console:Mail:From must be an address like ecom@shop.example."
             : signsIn == string.IsNullOrEmpty(Password) ? "Console:Mail:User and Console:Mail:Password need each other."
-            : signsIn && Security == MailSecurity.None && !isLocal
+            : exposesPassword
                 ? "Console:Mail:Security must be StartTls or Tls, or the password would travel unencrypted."
             : null;
     }

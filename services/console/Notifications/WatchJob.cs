@@ -25,7 +25,8 @@ internal sealed partial class WatchJob(
         var checks =
             from one in await subscriptions.ListAsync(null, cancellation)
             join topic in Topic.All on one.TopicName equals topic.Name
-            where (one.Email is null || mail.IsConfigured) && one.Allows(topic.Scope) && IsDue(topic, one, now)
+            let isReachable = one.Email is null || mail.IsConfigured
+            where isReachable && one.Allows(topic.Scope) && IsDue(topic, one, now)
             let scopes = topic.Name == Topic.Summary ? string.Join(' ', one.Rights) : topic.Scope
             group one by (Topic: topic, Scopes: scopes) into due
             select CheckAsync(due.Key.Topic, due.Key.Scopes.Split(' '), due, now, cancellation);

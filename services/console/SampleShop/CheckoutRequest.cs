@@ -17,10 +17,11 @@ internal sealed partial record CheckoutRequest(string CheckoutId, string Anonymo
             ? "The ids must have 8 to 64 letters, digits and hyphens."
         : Card is not ("ordinary" or "suspicious") ? "Choose one of the test cards."
         : Lines is not { Length: >= 1 and <= MaxLines } ? $"The cart must have 1 to {MaxLines} products."
-        : Lines.Any(line => line is not { Quantity: >= 1 and <= MaxQuantity })
-            || Lines.DistinctBy(line => line.ProductId).Count() < Lines.Length
-            ? $"Each product must occur once, with a quantity from 1 to {MaxQuantity}."
+        : !AreValid(Lines) ? $"Each product must occur once, with a quantity from 1 to {MaxQuantity}."
         : null;
+
+    private static bool AreValid(CartLine[] lines) => lines.All(line => line is { Quantity: >= 1 and <= MaxQuantity })
+        && lines.DistinctBy(line => line.ProductId).Count() == lines.Length;
 
     [GeneratedRegex(@"^[A-Za-z0-9-]{8,64}\z")]
     private static partial Regex Id();

@@ -28,11 +28,14 @@ internal sealed class OidcOptions
         [.. Hosting.Keys.Roles.All.Where(role => Roles.GetValueOrDefault(role, []).Intersect(groups).Any())];
 
     /// <summary>Returns what is wrong with the settings of a provider, or null.</summary>
-    public string? Validate() =>
-        Authority is not { IsAbsoluteUri: true } || (Authority.Scheme != Uri.UriSchemeHttps && !Authority.IsLoopback)
-            ? "Console:Oidc:Authority must be an https address."
-        : string.IsNullOrEmpty(ClientId) ? "Console:Oidc:ClientId is required."
-        : Roles.Count == 0 || Roles.Keys.Except(Hosting.Keys.Roles.All, StringComparer.OrdinalIgnoreCase).Any()
-            ? $"Console:Oidc:Roles must list groups for some of {string.Join(", ", Hosting.Keys.Roles.All)}."
-        : null;
+    public string? Validate()
+    {
+        var known = Hosting.Keys.Roles.All;
+        var isSecure = Authority is { IsAbsoluteUri: true } && (Authority.Scheme == "https" || Authority.IsLoopback);
+        var hasKnownRoles = Roles.Count > 0 && !Roles.Keys.Except(known, StringComparer.OrdinalIgnoreCase).Any();
+        return !isSecure ? "Console:Oidc:Authority must be an https address."
+            : string.IsNullOrEmpty(ClientId) ? "Console:Oidc:ClientId is required."
+            : !hasKnownRoles ? $"Console:Oidc:Roles must list groups for some of {string.Join(", ", known)}."
+            : null;
+    }
 }

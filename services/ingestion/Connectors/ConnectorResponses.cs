@@ -7,22 +7,25 @@ internal static class ConnectorResponses
         Connector connector, ConnectorActivity activity, string? publicUrl, DateTimeOffset now)
     {
         var (settings, state) = (connector.Settings, connector.Pull);
+        var isRejectionOver = activity.RejectedAt < activity.LastWebhookAt || activity.RejectedAt < now.AddDays(-1);
         var webhooks = new WebhookStatus(
             connector.GetWebhookUrl(publicUrl),
             connector.Secrets.WebhookSecret is not null,
             activity.LastWebhookAt,
-            activity.RejectedAt < activity.LastWebhookAt || activity.RejectedAt < now.AddDays(-1)
-                ? null : activity.Rejection);
+            isRejectionOver ? null : activity.Rejection);
         var isRunning = !settings.Paused && state.Error is null && (state.Requests.Count > 0 || state.NextAt <= now);
         var nextAt = state.NextAt > now ? state.NextAt : (DateTimeOffset?)null;
         var pull = !connector.CanPull ? null : new PullStatus(
             isRunning, state.Objects, state.FinishedAt, nextAt, state.Error, state.Warnings);
         var holdError = settings.HoldOrders ? activity.HoldError : null;
+        var hasNoSource = pull is null && !webhooks.HasSecret;
+        var hasFailures = (pull?.Error ?? webhooks.Error ?? holdError) is not null || activity.Failed > 0;
+        var awaitsFirstWebhook = pull is null && webhooks.LastReceivedAt is null;
         var status = settings.Paused ? "paused"
-            : pull is null && !webhooks.HasSecret ? "incomplete"
-            : (pull?.Error ?? webhooks.Error ?? holdError) is not null || activity.Failed > 0 ? "attention"
+            : hasNoSource ? "incomplete"
+            : hasFailures ? "attention"
             : pull is not null && state.IsHistory ? "loading"
-            : pull is null && webhooks.LastReceivedAt is null ? "waiting"
+            : awaitsFirstWebhook ? "waiting"
             : "connected";
         return new ConnectorResponse(
             connector.Id, connector.Protocol.Name, status, settings.Url, settings.CashOnDelivery, activity.Pending,

@@ -61,13 +61,16 @@ internal sealed class CustomerKeyStore(PersonalData personal, ErasedIds erased)
     /// <summary>Returns the current id for a former id, or for the id derived from one of a customer's keys.</summary>
     public async Task<string> ResolveAsync(NpgsqlConnection connection, string id, CancellationToken cancellation)
     {
-        // An erased id must not lead to the account that its person has opened since.
         var current = await MergedCustomers.ResolveAsync(connection, id, cancellation);
-        return current == id && CustomerKey.FromId(personal, id) is { } own
-            && await FindHoldersAsync(connection, own, cancellation) is { Ids: [var holder] }
-            && (holder == id || (await erased.FindAsync(connection, [id, own.IdHash], cancellation)).Count == 0)
-                ? holder
-                : current;
+        if (current != id || CustomerKey.FromId(personal, id) is not { } own
+            || await FindHoldersAsync(connection, own, cancellation) is not { Ids: [var holder] })
+        {
+            return current;
+        }
+
+        // An erased id must not lead to the account that its person has opened since.
+        var isErased = holder != id && (await erased.FindAsync(connection, [id, own.IdHash], cancellation)).Count > 0;
+        return isErased ? id : holder;
     }
 
     /// <summary>Finds a person by any of their ids.</summary>

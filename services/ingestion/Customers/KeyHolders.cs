@@ -19,13 +19,14 @@ internal sealed record KeyHolders(string Kind, ILookup<string, CustomerKey> Cust
             .OrderBy(id => Accounts.Contains(id) ? 0 : GetRank(id)).ThenBy(id => id, StringComparer.Ordinal),
     ];
 
-    public bool AreOnePerson => Ids.Length <= MaxIds
-        && Accounts.Length <= 1
-        && CountGuestKeys(CustomerKey.Email) <= MaxKeysOfKind
-        && CountGuestKeys(CustomerKey.Phone) <= MaxKeysOfKind
-        && (Kind != CustomerKey.Phone || !AreHousehold);
+    public bool AreOnePerson => Ids.Length <= MaxIds && Accounts.Length <= 1 && HaveFewKeys && !ShareHouseholdPhone;
 
     public bool AreManyBuyers => Ids.Length >= ManyBuyers && !AreOnePerson;
+
+    private bool HaveFewKeys =>
+        CountGuestKeys(CustomerKey.Email) <= MaxKeysOfKind && CountGuestKeys(CustomerKey.Phone) <= MaxKeysOfKind;
+
+    private bool ShareHouseholdPhone => Kind == CustomerKey.Phone && AreHousehold;
 
     // People who share a phone are told apart by their e-mail addresses.
     private bool AreHousehold => Ids.Length > ManyBuyers

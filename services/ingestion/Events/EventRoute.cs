@@ -69,6 +69,8 @@ internal sealed record EventRoute(bool IsLibraryOnly, string? KeyParameter = nul
         && (route.IsLibraryOnly
             || context.Features.Get<KeyInBody>() is not null
             || IsRudderApp(context.Request)
-            || (context.Request.Headers.UserAgent is [{ } userAgent]
-                && Array.Exists(_libraries, name => userAgent.StartsWith(name, StringComparison.OrdinalIgnoreCase))));
+            || NamesLibrary(context.Request));
+
+    private static bool NamesLibrary(HttpRequest request) => request.Headers.UserAgent is [{ } userAgent]
+        && Array.Exists(_libraries, name => userAgent.StartsWith(name, StringComparison.OrdinalIgnoreCase));
 }

@@ -93,8 +93,9 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
         var messages = new OrderMessages(read);
         Array.ForEach([history, .. payments], messages.Publish);
         _published[read.EventId] = messages.Events;
-        return messages.Events.Count > 0 || read.Order.CancelledUnits is not null || read.Order.IsFailed
-            || (read.Order.RequiresOrder && history.IsPayment())
+        var takesBack = read.Order.CancelledUnits is not null || read.Order.IsFailed;
+        var awaitsOrder = read.Order.RequiresOrder && history.IsPayment();
+        return messages.Events.Count > 0 || takesBack || awaitsOrder
             ? null
             : new EventOutcome(OutcomeStatus.Duplicate, FindOriginal(history.Published, read) ?? read.EventId);
     }

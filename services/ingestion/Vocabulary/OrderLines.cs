@@ -30,11 +30,12 @@ internal sealed class OrderLines(MoneyReader money, PersonalData personal, int m
 
     // Other vocabularies use this name for items of a different shape, which are ignored.
     private static JsonElement[] Items(Fields properties) =>
-        properties.Value("items") is { ValueKind: JsonValueKind.Array } items
-            && items.EnumerateArray().All(item => item.ValueKind == JsonValueKind.Object
-                && (item.TryGetProperty("product_id", out _) || item.TryGetProperty("productId", out _)
-                    || item.TryGetProperty("sku", out _)))
-                ? [.. items.EnumerateArray()] : [];
+        properties.Value("items") is { ValueKind: JsonValueKind.Array } items && items.EnumerateArray().All(HasId)
+            ? [.. items.EnumerateArray()] : [];
+
+    private static bool HasId(JsonElement item) => item.ValueKind == JsonValueKind.Object
+        && (item.TryGetProperty("product_id", out _) || item.TryGetProperty("productId", out _)
+            || item.TryGetProperty("sku", out _));
 
     /// <summary>
     /// Reads <c>products</c>. Rejects the event if the list is absent, too long or has no valid line.

@@ -33,10 +33,12 @@ internal sealed class RowKeys(MappedTable table)
     }
 
     /// <summary>Returns whether a row holds totals.</summary>
-    public bool IsTotalRow(string?[] values) => HasTotalAsProduct(values) || (Lacks(values, Targets.Time, Targets.Name)
-        && (values.Any(CellValues.IsTotal)
-            || (table.Mapping.Holds == RecordKind.Orders && table.Has(Targets.Time) && table.Has(Targets.Product)
-                && Lacks(values, Targets.Order, Targets.Product) && Lacks(values, _orderFields))));
+    public bool IsTotalRow(string?[] values) => HasTotalAsProduct(values)
+        || (Lacks(values, Targets.Time, Targets.Name) && (values.Any(CellValues.IsTotal) || BelongsToNoOrder(values)));
+
+    private bool BelongsToNoOrder(string?[] values) =>
+        table.Mapping.Holds == RecordKind.Orders && table.Has(Targets.Time) && table.Has(Targets.Product)
+        && Lacks(values, Targets.Order, Targets.Product) && Lacks(values, _orderFields);
 
     // A product may be called "Total" too, but then its row is a complete line.
     private bool HasTotalAsProduct(string?[] values)

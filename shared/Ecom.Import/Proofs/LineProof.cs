@@ -89,9 +89,12 @@ internal static class LineProof
             from each in rows is [] ? [] : columns
             from all in columns
             where each != count && all != each && !each.IsLabel && !all.IsLabel
-                && rows.Count(row => each.Numbers[row] is > 0 and not 1 and var price && all.Numbers[row] is { } sum
-                    && SumSearch.IsNear(price, sum / count.Numbers[row]!.Value)) >= rows.Length * MinShare
+                && rows.Count(row => AddsUp(count.Numbers[row], each.Numbers[row], all.Numbers[row]))
+                    >= rows.Length * MinShare
             select new Product(count, each, all);
+
+        static bool AddsUp(double? units, double? price, double? total) =>
+            price is > 0 and not 1 && total is { } sum && SumSearch.IsNear(price.Value, sum / units!.Value);
     }
 
     private sealed record Product(SampledColumn Count, SampledColumn Each, SampledColumn All)

@@ -101,12 +101,13 @@ internal static class RowSigns
             table.Ask(column, evidence, null, GetStateRoles(column));
         }
         else if (!hasStatus && hasFewWords && column.Distinct.Count > 1 && table.Draft.Lacks(Targets.Status)
-            && words.Distinct().Any(one => WordInference.FindState(one) is null)
-            && (column.Terms.Contains(Targets.Status) || DecidesOnTimes(table, column)
-                || column.Distinct.Any(one => WordInference.FindState(one) == OrderState.Sale)))
+            && words.Distinct().Any(one => WordInference.FindState(one) is null) && LooksLikeStatus())
         {
             table.Ask(column, $"All rows count as sales, whatever {column.Name} says.", null, Targets.Status);
         }
+
+        bool LooksLikeStatus() => column.Terms.Contains(Targets.Status) || DecidesOnTimes(table, column)
+            || column.Distinct.Any(one => WordInference.FindState(one) == OrderState.Sale);
     }
 
     // A mark that neither the name nor a word of the column stands for would apply to all of its rows.

@@ -135,8 +135,10 @@ public sealed class History : IDisposable
     private static bool BelongTogether(Record one, Record other) =>
         one.Kind == other.Kind && one.Key == other.Key
         && (one.Kind != RecordKind.Products || ListedProduct.CanShareProduct(one.Table, other.Table))
-        && (one.Key.Length > 0
-            || (one.Table == other.Table && (one.Line == other.Line || OtherEvents.AreOneList(one, other))));
+        && (one.Key.Length > 0 || AreParts(one, other));
+
+    private static bool AreParts(Record one, Record other) =>
+        one.Table == other.Table && (one.Line == other.Line || OtherEvents.AreOneList(one, other));
 
     private void Add(PreparedEvent item)
     {

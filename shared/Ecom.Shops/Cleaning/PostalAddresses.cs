@@ -106,8 +106,8 @@ public static partial class PostalAddresses
         {
             var (before, name) = (words[^(count + 1)], string.Join(' ', words[^count..]));
 
-            // Two letters after four digits are the end of a Dutch postcode.
-            if (!_beforeNames.Contains(before) && !(name.Length == 2 && before is [>= '1' and <= '9', _, _, _])
+            var endsDutchPostcode = name.Length == 2 && before is [>= '1' and <= '9', _, _, _];
+            if (!_beforeNames.Contains(before) && !endsDutchPostcode
                 && (_countries.Contains(name) || (Countries.Code(name) is not null && EndsInPostcode(name))))
             {
                 return RemoveCountry(text[..^(name.Length + 1)]);

@@ -164,9 +164,9 @@ public sealed class PersonalData(byte[] key)
     {
         ArgumentNullException.ThrowIfNull(text);
         int[] digits = [.. text.Where(char.IsAsciiDigit).Select(digit => digit - '0').Reverse()];
-        return text.All(character => char.IsAsciiDigit(character) || character is ' ' or '-')
-            && digits.Length is >= 12 and <= 19
-            && digits.Select((digit, i) => i % 2 == 0 ? digit : (digit * 2 / 10) + (digit * 2 % 10)).Sum() % 10 == 0;
+        var isNumber = text.All(character => char.IsAsciiDigit(character) || character is ' ' or '-');
+        var luhnTerms = digits.Select((digit, i) => i % 2 == 0 ? digit : (digit * 2 / 10) + (digit * 2 % 10));
+        return isNumber && digits.Length is >= 12 and <= 19 && luhnTerms.Sum() % 10 == 0;
     }
 
     /// <summary>
