@@ -10,8 +10,8 @@ namespace Ecom.Ingestion.Privacy;
 internal static class PersonRequests
 {
     /// <summary>Returns the id that is given, or the one derived from the address.</summary>
-    public static string? GetId(this PersonRequest request) =>
-        request.CustomerId ?? request.AnonymousId ?? (request.Email is null ? null : DerivedIds.FromEmail(request.Email));
+    public static string? GetId(this PersonRequest request) => request.CustomerId ?? request.AnonymousId
+        ?? (request.Email is null ? null : DerivedIds.FromEmail(request.Email));
 
     /// <summary>Returns the keyed hashes by which the register finds the person.</summary>
     public static string[] GetHashes(this PersonRequest request, PersonalData personal) => request.Email is not null
@@ -46,6 +46,7 @@ internal static class PersonRequests
             : null;
 
         bool NamesNobody() => request.GetId() is null || request.GetHashes(personal) is [];
-        bool IsInReference(string text) => (request.Reference ?? "").Contains(text, StringComparison.OrdinalIgnoreCase);
+        bool IsInReference(string text) =>
+            (request.Reference ?? "").Contains(text, StringComparison.OrdinalIgnoreCase);
     }
 }

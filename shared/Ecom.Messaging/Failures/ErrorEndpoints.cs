@@ -80,7 +80,9 @@ internal static class ErrorEndpoints
 
     private static async Task<Results<Ok<ErrorDetail>, ProblemHttpResult>> GetError(
         Guid id, ParkedMessages parked, CancellationToken cancellation) =>
-        await parked.FindAsync(id, cancellation) is { } row ? TypedResults.Ok(ErrorResponses.ToDetail(row)) : NotFound();
+        await parked.FindAsync(id, cancellation) is { } row
+            ? TypedResults.Ok(ErrorResponses.ToDetail(row))
+            : NotFound();
 
     private static async Task<Results<Ok<ErrorItem>, ProblemHttpResult>> ReplayError(
         Guid id, HttpContext context, Replay replay, ParkedMessages parked, CancellationToken cancellation)

@@ -95,7 +95,7 @@ public sealed class ImportPageTests(DemoShop shop)
         await tab.Button("Continue", tab.Card("Warnings")).ClickAsync();
 
         await tab.SeeAsync("own totals confirm this reading");
-        await tab.SeeAsync("£24.50", tab.Row("March 2024"));
+        await tab.SeeAsync("£24.50", tab.Row("Mar 2024"));
         await shop.As(Roles.Ops).DeleteAsync("ingestion", $"/v1{new Uri(tab.Page.Url).AbsolutePath}");
     }
 }
