@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;

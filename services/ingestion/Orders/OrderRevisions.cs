@@ -1,4 +1,3 @@
-using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 
 namespace Ecom.Ingestion.Orders;

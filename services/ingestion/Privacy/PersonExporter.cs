@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Customers;
+using Ecom.Shops.Privacy;
 using Ecom.Storage.Erasure;
 
 namespace Ecom.Ingestion.Privacy;

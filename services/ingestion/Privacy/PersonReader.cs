@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Ecom.Contracts.Orders;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Customers;

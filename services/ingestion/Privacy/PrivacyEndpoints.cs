@@ -5,7 +5,6 @@ using Ecom.Hosting.OpenApi;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Imports;
-using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.RawLog;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Privacy;

@@ -6,7 +6,6 @@ using Ecom.Ingestion.Envelopes;
 using Ecom.Messaging;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
-using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;

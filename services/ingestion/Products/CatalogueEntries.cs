@@ -1,6 +1,3 @@
-using System.Text.Json;
-using Ecom.Contracts.Catalogue;
-
 namespace Ecom.Ingestion.Products;
 
 /// <summary>Describes stored products.</summary>

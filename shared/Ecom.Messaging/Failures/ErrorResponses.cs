@@ -2,7 +2,6 @@ using System.ComponentModel.DataAnnotations;
 using System.Text;
 using System.Text.Json;
 using Ecom.Api.Messaging;
-using Ecom.Hosting.OpenApi;
 
 namespace Ecom.Messaging.Failures;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
 
 namespace Ecom.Storage.Audit;

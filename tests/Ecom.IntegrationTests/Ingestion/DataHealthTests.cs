@@ -1,5 +1,5 @@
 using System.Net.Http.Json;
-using Ecom.Ingestion.DataHealth;
+using Ecom.Api.Ingestion;
 using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Ingestion.IngestionFixture;

@@ -1,3 +1,4 @@
+using Ecom.Api.Ingestion;
 using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Import.Events;
@@ -134,7 +135,7 @@ public sealed class IngestionPlanTests(Backends backends)
             analyze buyer_emails
             """);
 
-        List<PersonMatch> found = [];
+        List<FoundPerson> found = [];
         await AssertCheapAsync<PersonReader>(
             async people => found = await people.FindAsync(new PersonRequest { OrderId = "g33" }, default));
         await AssertCheapAsync<CustomerDataStore>(

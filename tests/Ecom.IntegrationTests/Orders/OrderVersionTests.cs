@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Ecom.Api.Ingestion;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
-using Ecom.Ingestion.Orders;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.Messaging;
 using Ecom.Testing;

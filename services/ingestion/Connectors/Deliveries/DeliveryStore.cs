@@ -4,7 +4,6 @@ using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors.Protocols;
-using Ecom.Ingestion.Orders;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
