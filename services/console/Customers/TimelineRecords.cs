@@ -1,4 +1,4 @@
-using Ecom.Console.Fraud.Payments;
+using Ecom.Api.Fraud;
 
 namespace Ecom.Console.Customers;
 

@@ -83,13 +83,3 @@ public sealed record DataCheck(string Name, string Status, string Message);
 internal sealed record ModelSummary(string Name, int LastVersion, int? Champion, int? Challenger, Guid? StoppedRunId);
 
 internal sealed record Trainer(string Name, string Model, Dictionary<string, JsonElement> DefaultOptions);
-
-internal sealed record FraudModels(ServedModel? Champion, ServedModel? Challenger, ChallengeCounts? Challenge);
-
-internal sealed record ServedModel(int Version, string? SuspendedBecause, string? SuspendedBy, ModelDrift? Drift);
-
-internal sealed record ChallengeCounts(long Asked, long Differing, long Caught, long Insulted, long Missed);
-
-internal sealed record ModelDrift(int Payments, FeatureDrift[] Features);
-
-internal sealed record FeatureDrift(string Name, double Index);

@@ -1,4 +1,5 @@
 using Ecom.Api.Forecasting;
+using Ecom.Api.Fraud;
 using Ecom.Api.Ingestion;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
@@ -8,6 +9,7 @@ using Ecom.Console.Health;
 using Ecom.Console.Sales.Changes;
 using Ecom.Console.Sessions;
 using Ecom.Console.Stock;
+using Ecom.Contracts.Fraud;
 
 namespace Ecom.Console.Notifications;
 
@@ -81,11 +83,11 @@ internal sealed class TopicSources(
 
     private async Task<Finding[]> ReadCasesAsync(ServiceApi api, CancellationToken cancellation)
     {
-        var critical = await api.Fraud($"v1/cases/queue?severity=Critical").GetAllAsync<FraudCase>(cancellation);
-        var overdue = await api.Fraud($"v1/cases/queue?view=overdue").GetAllAsync<FraudCase>(cancellation);
+        var critical = await api.Fraud($"v1/cases/queue?severity=Critical").GetAllAsync<Case>(cancellation);
+        var overdue = await api.Fraud($"v1/cases/queue?view=overdue").GetAllAsync<Case>(cancellation);
         return [.. critical.UnionBy(overdue, one => one.CaseId).Select(one => new Finding(
             one.CaseId.ToString(),
-            $"Fraud case {one.Position} is {(one.Severity == "Critical" ? "critical" : "overdue")}",
+            $"Fraud case {one.Position} is {(one.Severity == FraudSeverity.Critical ? "critical" : "overdue")}",
             "/fraud",
             $"It has {Format.Count(one.Payments, "payment")}, with {format.Money(one.Amount ?? 0)} at risk.",
             $"Its deadline is {format.Time(one.DueAt)}."))];

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Console.Api;
-using Ecom.Console.Fraud.Rules;
+using Ecom.Rules.Syntax;
 
 namespace Ecom.Console.Recommendations;
 
@@ -31,7 +31,7 @@ public sealed record Preview(
     bool ControlGroup,
     bool Personalised,
     string? DegradedBecause,
-    ConditionError? FilterError,
+    Diagnostic? FilterError,
     string[]? Ignored,
     PreviewProduct[] Items);
 

@@ -1,4 +1,5 @@
 using Ecom.Api.Forecasting;
+using Ecom.Api.Fraud;
 using Ecom.Api.Ingestion;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
@@ -65,7 +66,7 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
     private async Task<WorkItem[]> ReadCasesAsync(CancellationToken cancellation)
     {
-        var cases = await api.Fraud($"v1/cases/totals").GetAsync<CaseTotals>(cancellation);
+        var cases = await api.Fraud($"v1/cases/totals").GetAsync<QueueTotals>(cancellation);
         var overdue = cases.Overdue > 0 ? $" ({Format.Count(cases.Overdue)} overdue)" : "";
         return cases.Waiting == 0 ? [] : [new(
             $"Decide {Format.Count(cases.Waiting, "fraud case")}{overdue}",
@@ -168,8 +169,6 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
             Known(sales?.Totals["net_sales"] / AverageDays),
             "The shop's average daily sales, whose data may be incomplete"))];
     }
-
-    private sealed record CaseTotals(long Waiting, long Overdue, long AmountAtRisk);
 
     private sealed record Uplift(string Name, long? Amount, long? Low, long? High);
 

@@ -37,28 +37,3 @@ internal static class AlertQueueEndpoints
         }
     }
 }
-
-/// <summary>The RabbitMQ queue of alerts.</summary>
-internal sealed record AlertQueue
-{
-    /// <summary>The user that can only consume the queue. <c>ecom alert-account</c> prints its password.</summary>
-    public required string User { get; init; }
-
-    /// <summary>The virtual host of the queue.</summary>
-    public required string VirtualHost { get; init; }
-
-    /// <summary>The name of the queue.</summary>
-    public required string Queue { get; init; }
-
-    /// <summary>The name of the queue that keeps rejected messages.</summary>
-    public required string DeadLetterQueue { get; init; }
-
-    /// <summary>The number of messages that wait for a consumer.</summary>
-    public long? Waiting { get; init; }
-
-    /// <summary>The number of connected consumers.</summary>
-    public long? Consumers { get; init; }
-
-    /// <summary>The number of messages in the dead-letter queue.</summary>
-    public long? DeadLetters { get; init; }
-}

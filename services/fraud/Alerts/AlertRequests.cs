@@ -70,33 +70,19 @@ internal sealed record PaymentPage
     public required string Next { get; init; }
 }
 
-/// <summary>An entry in the history of an alert or case.</summary>
-internal sealed record EventResponse
+/// <summary>Creates the response for a logged event.</summary>
+internal static class EventResponseExtensions
 {
-    /// <summary>The position in the log of all alert and case events.</summary>
-    public required long Position { get; init; }
-
-    /// <summary>The kind of event, such as alert.raised.</summary>
-    public required string Kind { get; init; }
-
-    /// <summary>The version of the alert or case after the event.</summary>
-    public required int Version { get; init; }
-
-    /// <summary>The API client that caused the event, or null if a payment caused it.</summary>
-    public required string? By { get; init; }
-
-    public required DateTimeOffset At { get; init; }
-
-    /// <summary>The event's details, which depend on its kind.</summary>
-    public required JsonElement Data { get; init; }
-
-    public static EventResponse From(LoggedEvent logged) => new()
+    extension(EventResponse)
     {
-        Position = logged.Position,
-        Kind = logged.Kind,
-        Version = logged.Version,
-        By = logged.MadeBy,
-        At = logged.At,
-        Data = JsonSerializer.Deserialize<JsonElement>(logged.Body),
-    };
+        public static EventResponse From(LoggedEvent logged) => new()
+        {
+            Position = logged.Position,
+            Kind = logged.Kind,
+            Version = logged.Version,
+            By = logged.MadeBy,
+            At = logged.At,
+            Data = JsonSerializer.Deserialize<JsonElement>(logged.Body),
+        };
+    }
 }

@@ -3,24 +3,6 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Api;
 
-/// <summary>The result of a request to change an alert or case.</summary>
-internal enum ChangeResult
-{
-    /// <summary>The change was applied, or had been applied already.</summary>
-    Done,
-
-    NotFound,
-
-    /// <summary>The resource has changed since the expected version.</summary>
-    Stale,
-
-    /// <summary>The resource's state does not allow the change.</summary>
-    Refused,
-
-    /// <summary>Another client holds the lock.</summary>
-    Locked,
-}
-
 /// <summary>The result of a change request, with the current state of the resource.</summary>
 internal sealed record Change<T>(ChangeResult Result, T? Current = default, string? Why = null);
 

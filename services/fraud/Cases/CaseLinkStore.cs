@@ -119,9 +119,14 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
     }
 
     // Two payments share a network or card range by chance, so a weak reason needs a third.
-    private static bool IsConvincing(Match match, Match[] found) =>
-        !match.Link.IsBroad || match.Link.IsStrong || match.Row.LinkedBy == match.Link.Kind
-        || (!match.Row.IsBroad && found.Count(other => other.Link == match.Link && other.Row.IsCause) >= 2);
+    private static bool IsConvincing(Match match, Match[] found)
+    {
+        var mayBeChance = match.Link.IsBroad && !match.Link.IsStrong;
+        var isAlreadyLinked = match.Row.LinkedBy == match.Link.Kind;
+        return !mayBeChance || isAlreadyLinked || (!match.Row.IsBroad && IsThirdPayment());
+
+        bool IsThirdPayment() => found.Count(other => other.Link == match.Link && other.Row.IsCause) >= 2;
+    }
 
     // The case is named after the link that covers most of its payments. A surge has no such link.
     private static LinkedCases ToCases(Match[] found, CaseLink[] links) => new(

@@ -149,21 +149,6 @@ internal sealed record BulkCase
     public int? Payments { get; init; }
 }
 
-/// <summary>The result for one case of a bulk request.</summary>
-internal sealed record BulkItem
-{
-    public required Guid CaseId { get; init; }
-
-    /// <summary>One of done, notFound, stale, refused or locked.</summary>
-    public required ChangeResult Result { get; init; }
-
-    /// <summary>The reason why the action was not applied, or null if it was.</summary>
-    public required string? Why { get; init; }
-
-    /// <summary>The current state of the case, or null if it does not exist.</summary>
-    public required Case? Current { get; init; }
-}
-
 /// <summary>A request to open a case manually.</summary>
 /// <example>{"customerId": "ann", "note": "The customer reported orders that they did not place."}</example>
 internal sealed record OpenCaseRequest

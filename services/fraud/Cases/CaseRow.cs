@@ -153,16 +153,3 @@ internal sealed record CaseRow
         ClosedBy = ClosedBy,
     };
 }
-
-/// <summary>A note on a case.</summary>
-internal sealed record CaseNote
-{
-    /// <summary>The position of the note in the order of writing.</summary>
-    public required long Position { get; init; }
-
-    public required string Author { get; init; }
-
-    public required string Body { get; init; }
-
-    public required DateTimeOffset At { get; init; }
-}

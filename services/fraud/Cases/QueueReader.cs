@@ -6,25 +6,6 @@ using Npgsql;
 
 namespace Ecom.Fraud.Cases;
 
-/// <summary>The totals of the cases that are open or being investigated.</summary>
-internal sealed record QueueTotals
-{
-    /// <summary>The number of cases that are not snoozed.</summary>
-    public required long Waiting { get; init; }
-
-    /// <summary>The number of snoozed cases.</summary>
-    public required long Snoozed { get; init; }
-
-    /// <summary>The number of cases that are past their deadline.</summary>
-    public required long Overdue { get; init; }
-
-    /// <summary>The number of waiting cases that are assigned to the caller.</summary>
-    public required long Mine { get; init; }
-
-    /// <summary>The amount of the waiting cases' payments, in minor units of the base currency.</summary>
-    public required long AmountAtRisk { get; init; }
-}
-
 /// <summary>Sorts and counts cases.</summary>
 internal sealed class QueueReader(
     NpgsqlDataSource database, Shop shop, IOptions<FraudOptions> options, TimeProvider clock)

@@ -70,8 +70,12 @@ internal static class ClearanceQuery
             && IsFamiliar(payment.Source.DeviceId, GetAddress(payment));
 
         // Without the cleared device or address, it may be someone who has taken over the account.
-        private bool IsFamiliar(string? device, string? address) =>
-            (device is not null && Devices.Contains(device)) || (address is not null && Addresses.Contains(address))
-            || (device is null && address is null && Devices is [] && Addresses is []);
+        private bool IsFamiliar(string? device, string? address)
+        {
+            var isClearedDevice = device is not null && Devices.Contains(device);
+            var isClearedAddress = address is not null && Addresses.Contains(address);
+            var hasNothingToCompare = device is null && address is null && Devices is [] && Addresses is [];
+            return isClearedDevice || isClearedAddress || hasNothingToCompare;
+        }
     }
 }

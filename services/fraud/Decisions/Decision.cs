@@ -6,13 +6,6 @@ using Ecom.Fraud.Payments;
 
 namespace Ecom.Fraud.Decisions;
 
-/// <summary>The channel through which a payment first arrived.</summary>
-internal enum Arrival
-{
-    Bus,
-    Request,
-}
-
 /// <summary>A stored decision. There is one per payment, and only a later report revises it.</summary>
 internal sealed record Decision
 {
@@ -148,9 +141,11 @@ internal sealed record Decision
     /// order to hold.
     /// </summary>
     public bool NeedsAlert => Action != FraudDecision.Allow && !StepUp && !Backfill
-        && (Action == FraudDecision.Block || Succeeded != false
-            || Revisions is [] or [{ Decision: FraudDecision.Review, StepUp: false }, ..]
-            || Revisions.Any(revision => revision.Conflicts.Contains("succeeded")));
+        && (Action == FraudDecision.Block || MayBePaid || WasHeldFromStart);
+
+    private bool WasHeldFromStart => Revisions is [] or [{ Decision: FraudDecision.Review, StepUp: false }, ..];
+
+    private bool MayBePaid => Succeeded != false || Revisions.Any(revision => revision.Conflicts.Contains("succeeded"));
 
     public RiskResult ToResult() => new(Action, Score, Reasons) { Risk = Risk, StepUp = StepUp };
 

@@ -64,9 +64,3 @@ internal sealed record PaymentFacts
         return texts;
     }
 }
-
-/// <summary>A text feature that was found on a list.</summary>
-/// <param name="List">The list's name.</param>
-/// <param name="Value">The matching value.</param>
-internal readonly record struct ListHit(
-    [property: JsonPropertyName("list")] string List, [property: JsonPropertyName("value")] string Value);

@@ -8,7 +8,13 @@ namespace Ecom.Fraud.Labels;
 /// <summary>Stores each state of a dispute as a label, and reads the newest states.</summary>
 internal sealed class DisputeStore(NpgsqlDataSource database, LabelStore labels, TimeProvider clock)
 {
-    private const string Current = $"select {Dispute.Columns} from labels where source = 'dispute' and not superseded";
+    /// <summary>The columns of a label. Earlier releases stored no category or status.</summary>
+    public const string Columns = """
+        position, payment_id, dispute_id, coalesce(category, case when fraud then 'fraud' else 'other' end) as category,
+        coalesce(status, 'open') as status, reason, known_at
+        """;
+
+    private const string Current = $"select {Columns} from labels where source = 'dispute' and not superseded";
 
     private const string OfAlerts = """
         payment_id = any(array(

@@ -99,7 +99,3 @@ internal sealed record AcceptedLabel
     /// <summary>The dispute for fraud that the label contradicts, or null if there is none.</summary>
     public Dispute? Contradicts { get; init; }
 }
-
-/// <summary>The disputes of a payment, alert or case.</summary>
-/// <param name="Items">The disputes, oldest first.</param>
-internal sealed record DisputeList(IReadOnlyList<Dispute> Items);

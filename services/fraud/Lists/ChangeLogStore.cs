@@ -98,24 +98,3 @@ internal sealed class ChangeLogStore(NpgsqlDataSource database, IOptions<FraudOp
 /// <param name="Rejection">The reason for the rejection, or null if the value was changed or not found.</param>
 internal readonly record struct ChangeResult<T>(T? Changed, string? Rejection = null)
     where T : class;
-
-/// <summary>An entry in the audit log of a rule or list.</summary>
-internal sealed record RuleChange
-{
-    /// <summary>The position in the change log.</summary>
-    public required long Position { get; init; }
-
-    /// <summary>The affected rule version. Null for lists.</summary>
-    public required int? Version { get; init; }
-
-    /// <summary>
-    /// The change: drafted, shadowed, activated, retired or rolled back for rules; created, changed, added, approved
-    /// or removed for lists. A change to a rule that waits for a second person starts with "requested to be".
-    /// </summary>
-    public required string Change { get; init; }
-
-    /// <summary>The API client that made the change.</summary>
-    public required string ChangedBy { get; init; }
-
-    public required DateTimeOffset ChangedAt { get; init; }
-}

@@ -161,14 +161,3 @@ internal sealed class ListFileParser(
 
     private static string Fold(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
 }
-
-/// <summary>The result of importing a file into a list.</summary>
-/// <param name="Saved">The number of entries that were added or updated.</param>
-/// <param name="Errors">The rows that were rejected.</param>
-/// <param name="IgnoredColumns">The names of the columns that were not read.</param>
-internal sealed record ListImport(int Saved, IReadOnlyList<RowError> Errors, IReadOnlyList<string> IgnoredColumns);
-
-/// <summary>A rejected row.</summary>
-/// <param name="Line">The line number in the file.</param>
-/// <param name="Message">Why the row was rejected.</param>
-internal sealed record RowError(int Line, string Message);

@@ -73,13 +73,15 @@ internal static class DefaultRuleEndpoints
         var isAlone = RuleLifecycle.MayApproveOwn(user.IsPerson(), keys.CountClients(Scopes.Fraud));
         return ChangeAsync(store, user, Accept, cancellation);
 
+        bool IsRebuilding() => generations.Active.IsLost || generations.Active.Definitions != features.Version;
+
         ChangeResult<DefaultsChoice> Accept(DefaultsChoice choice, bool isChanged) =>
             choice.IsGraded ? new(null, "The shop already uses the new default rules.")
             : isChanged && !isAlone && choice.ProposedBy is null
                 ? new(choice with { State = "proposed", ProposedBy = by })
             : !isAlone && choice.ProposedBy == by
                 ? new(null, $"'{by}' proposed them: another client with the fraud scope must approve them.")
-            : generations.Active.IsLost || generations.Active.Definitions != features.Version
+            : IsRebuilding()
                 ? new(null, "The counts that the new rules need are being rebuilt: try again when that has ended.")
             : new(choice with { State = "accepted" });
     }

@@ -12,6 +12,9 @@ namespace Ecom.Fraud.Reports;
 /// <summary>Searches the decisions.</summary>
 internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider clock)
 {
+    /// <summary>Selects whether the probability of the decision <c>d</c> is calibrated.</summary>
+    public const string CalibratedColumn = "coalesce((d.risk ->> 'calibrated')::boolean, false) as calibrated";
+
     /// <summary>Selects the effective label of the decision <c>d</c>.</summary>
     public const string Label =
         $"select fraud from labels where labels.payment_id = d.payment_id order by {LabelStore.Newest} limit 1";
@@ -32,7 +35,7 @@ internal sealed class DecisionListReader(NpgsqlDataSource database, TimeProvider
         case when coalesce((reasons -> 0 ->> 'contribution')::float8, 0) >= 0 then reasons -> 0 ->> 'text' end
             as reason,
         (risk ->> 'probability')::float8 as probability, (risk ->> 'expectedLoss')::bigint as expected_loss,
-        {StepUpState.Expression} as step_up_state, ({Label}) as fraud, {RiskLevel.CalibratedColumn},
+        {StepUpState.Expression} as step_up_state, ({Label}) as fraud, {CalibratedColumn},
         (select case_id from alert_payments p join alerts using (alert_id) where p.payment_id = d.payment_id)
         """;
 

@@ -37,20 +37,3 @@ internal static class IdentifierEndpoints
         };
     }
 }
-
-/// <summary>A value to search for.</summary>
-/// <example>{"entity": "email", "value": "ann@example.com"}</example>
-internal sealed record IdentifierRequest
-{
-    /// <summary>One of card, email, phone and shipping_address.</summary>
-    [Required]
-    public string? Entity { get; init; }
-
-    /// <summary>The complete value. For a card, send its number or fingerprint, as your checkout does.</summary>
-    [Required]
-    public string? Value { get; init; }
-}
-
-/// <summary>A value in the form in which payments store it.</summary>
-/// <param name="Identifier">The keyed hashes of its exact and normalised forms, separated by a comma.</param>
-internal sealed record HashedIdentifier(string Identifier);

@@ -29,7 +29,7 @@ internal sealed record PaymentEvent
     public required bool StepUp { get; init; }
 
     /// <summary>The risk in a word: low, elevated or high.</summary>
-    public string RiskLevel => Decisions.RiskLevel.From(Probability ?? Score, Enum.Parse<FraudDecision>(Decision));
+    public string RiskLevel => Ecom.Api.Fraud.RiskLevel.From(Probability ?? Score, Enum.Parse<FraudDecision>(Decision));
 
     /// <summary>Whether the probability was fitted to the shop's own frauds. If not, show the level.</summary>
     public bool Calibrated { get; init; }

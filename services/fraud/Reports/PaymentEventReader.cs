@@ -13,7 +13,7 @@ internal sealed class PaymentEventReader(NpgsqlDataSource database, ExplanationR
     private const string Sql = $"""
         with payments as materialized (
             select payment_id, order_id, d.customer_id, anonymous_id, d.base_amount as amount, d.decision, d.score,
-                step_up, (d.risk ->> 'probability')::float8 as probability, {RiskLevel.CalibratedColumn},
+                step_up, (d.risk ->> 'probability')::float8 as probability, {DecisionListReader.CalibratedColumn},
                 model_version, succeeded, backfill as imported, attempted_at, decided_at,
                 flagged.case_id, case_number, flagged.state, opened_at, closed_at, verdict
             from decisions d

@@ -32,13 +32,3 @@ internal sealed class RingRankingReader(NpgsqlDataSource database)
         string sort, int offset, int limit, CancellationToken cancellation) => database.ReadPageAsync<RankedRing>(
         Columns, Matching, $"{SortFields.ToSql(sort)}, position desc", new { offset, limit }, cancellation);
 }
-
-/// <summary>A ring with the confirmed frauds of its customers.</summary>
-internal sealed record RankedRing : Ring
-{
-    /// <summary>The number of payments that are labelled as fraud.</summary>
-    public required long Frauds { get; init; }
-
-    /// <summary>Their amount, stopped or not, in minor units of the base currency.</summary>
-    public required long FraudAmount { get; init; }
-}

@@ -131,23 +131,3 @@ internal sealed class Backtest(NamedRule rule)
         return RiskCombiner.Decide(changed, payment.Facts, payment.Policy).Decision;
     }
 }
-
-/// <summary>An example payment from a back-test.</summary>
-internal sealed record BacktestSample
-{
-    public required string PaymentId { get; init; }
-
-    public required DateTimeOffset AttemptedAt { get; init; }
-
-    /// <summary>Whether the condition matches the payment.</summary>
-    public required bool Held { get; init; }
-
-    /// <summary>The decision that was made.</summary>
-    public required FraudDecision Decision { get; init; }
-
-    /// <summary>The decision that would have been made, or null if the rule set of that time was not stored.</summary>
-    public required FraudDecision? WouldBe { get; init; }
-
-    /// <summary>Whether it is known to be fraud today. Null if it has no label.</summary>
-    public required bool? FraudNow { get; init; }
-}

@@ -95,30 +95,3 @@ internal sealed record BacktestRequest
     /// <summary>Labels that had arrived by this time count as "known then". The default is <see cref="To"/>.</summary>
     public DateTimeOffset? KnownAt { get; init; }
 }
-
-/// <summary>The results that a rule version would have had on past payments.</summary>
-internal sealed record BacktestResponse
-{
-    /// <summary>The rule's code.</summary>
-    public required string Code { get; init; }
-
-    /// <summary>The version of the rule.</summary>
-    public required int Version { get; init; }
-
-    /// <summary>The start of the tested period, inclusive.</summary>
-    public required DateTimeOffset From { get; init; }
-
-    /// <summary>The end of the tested period, exclusive.</summary>
-    public required DateTimeOffset To { get; init; }
-
-    /// <summary>The cut-off time for the labels that count as known then.</summary>
-    public required DateTimeOffset KnownAt { get; init; }
-
-    /// <summary>False if the period has more payments than one back-test reads.</summary>
-    public required bool Complete { get; init; }
-
-    /// <summary>A warning about missing labels, or null if every matched payment is labelled.</summary>
-    public required string? Note { get; init; }
-
-    public required BacktestResult Result { get; init; }
-}

@@ -67,7 +67,7 @@ internal static class CounterEndpoints
             orderby defined is null, values.Count() descending
             select new ReceivedField(
                 values.Key, values.Count(), values.Count(value => defined?.Accepts(value) == false), values.First());
-        return new FieldsResponse(known.Fields, [.. received.Take(MaxReceived)], CounterRequest.Identifiers);
+        return new FieldsResponse(known.Fields, [.. received.Take(MaxReceived)], CounterRequestExtensions.Identifiers);
     }
 
     private static async Task<Results<Created<PaymentField>, ValidationProblem, ProblemHttpResult>> PostField(

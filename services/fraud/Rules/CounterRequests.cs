@@ -8,12 +8,8 @@ using Ecom.Shops.Privacy;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>The definition of a counter.</summary>
-/// <example>
-/// {"name": "cards_per_device_2h", "aggregate": "distinct", "of": "card", "per": "device", "window": "2h"}
-/// </example>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record CounterRequest
+/// <summary>Validates the definition of a counter.</summary>
+internal static class CounterRequestExtensions
 {
     /// <summary>The built-in features that counters can use. The bank's checks are left out, as they change.</summary>
     public static IReadOnlyList<string> Identifiers { get; } =
@@ -23,59 +19,45 @@ internal sealed record CounterRequest
             .Where(name => !name.StartsWith("normalized_", StringComparison.Ordinal)).Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>The name that rules use, as in counter("name").</summary>
-    [Required]
-    public string? Name { get; init; }
-
-    /// <summary>count (payments), declines, distinct (different values) or sum.</summary>
-    [Required]
-    public string? Aggregate { get; init; }
-
-    /// <summary>For distinct, an identifier or field. For sum, amount or a number field.</summary>
-    public string? Of { get; init; }
-
-    /// <summary>The identifier or field that the counted payments have in common, such as mailbox or coupon.</summary>
-    [Required]
-    public string? Per { get; init; }
-
-    /// <summary>How far back the counter looks, from 1m to 90d, such as 10m, 3h or 7d.</summary>
-    [Required]
-    public string? Window { get; init; }
-
-    /// <summary>Returns the counter, or null and the errors by field.</summary>
-    public Counter? ToCounter(CounterSet known, out Dictionary<string, string[]> problems)
+    extension(CounterRequest request)
     {
-        var (of, per) = (Resolve(Of, known), Resolve(Per, known));
-        (string Field, string? Problem)[] checks =
-        [
-            ("name", RuleCode.IsValid(Name) ? null : RuleCode.Requirement),
-            ("aggregate", Aggregate is "count" or "declines" or "distinct" or "sum"
-                ? null
-                : "Must be count, declines, distinct or sum."),
-            ("of", Aggregate switch
-            {
-                "count" or "declines" when Of is not null => $"Leave it out: {Aggregate} counts payments.",
-                "sum" when Of == "amount" || known.Fields.Any(one => one.Feature == of && one.Type == "number") => null,
-                "sum" when Of is null || of is not null => "Must be amount or a number field.",
-                "sum" or "distinct" when of is null => DescribeUnknown(Of, known),
-                "distinct" when of == per => "Must differ from per, or the count is always 1.",
-                _ => null,
-            }),
-            ("per", per is null ? DescribeUnknown(Per, known) : null),
-            ("window", Counter.ParseWindow(Window) is null
-                ? $"Must be whole minutes, hours or days from 1m to {Counter.MaxDays}d, such as 10m, 3h or 7d."
-                : null),
-        ];
-        problems = checks.Where(one => one.Problem is not null)
-            .ToDictionary(one => one.Field, one => new[] { one.Problem! });
-        return problems.Count > 0 ? null : new Counter
+        /// <summary>Returns the counter, or null and the errors by field.</summary>
+        public Counter? ToCounter(CounterSet known, out Dictionary<string, string[]> problems)
         {
-            Name = Name!,
-            Aggregate = Aggregate!,
-            Of = (Aggregate, Of) is ("sum", "amount") ? Of : of,
-            Per = per!,
-            Window = Window!,
-        };
+            var (of, per) = (Resolve(request.Of, known), Resolve(request.Per, known));
+            var isNumberField = known.Fields.Any(one => one.Feature == of && one.Type == "number");
+            (string Field, string? Problem)[] checks =
+            [
+                ("name", RuleCode.IsValid(request.Name) ? null : RuleCode.Requirement),
+                ("aggregate", request.Aggregate is "count" or "declines" or "distinct" or "sum"
+                    ? null
+                    : "Must be count, declines, distinct or sum."),
+                ("of", request.Aggregate switch
+                {
+                    "count" or "declines" when request.Of is not null =>
+                        $"Leave it out: {request.Aggregate} counts payments.",
+                    "sum" when request.Of == "amount" || isNumberField => null,
+                    "sum" when request.Of is null || of is not null => "Must be amount or a number field.",
+                    "sum" or "distinct" when of is null => DescribeUnknown(request.Of, known),
+                    "distinct" when of == per => "Must differ from per, or the count is always 1.",
+                    _ => null,
+                }),
+                ("per", per is null ? DescribeUnknown(request.Per, known) : null),
+                ("window", Counter.ParseWindow(request.Window) is null
+                    ? $"Must be whole minutes, hours or days from 1m to {Counter.MaxDays}d, such as 10m, 3h or 7d."
+                    : null),
+            ];
+            problems = checks.Where(one => one.Problem is not null)
+                .ToDictionary(one => one.Field, one => new[] { one.Problem! });
+            return problems.Count > 0 ? null : new Counter
+            {
+                Name = request.Name!,
+                Aggregate = request.Aggregate!,
+                Of = (request.Aggregate, request.Of) is ("sum", "amount") ? request.Of : of,
+                Per = per!,
+                Window = request.Window!,
+            };
+        }
     }
 
     private static string? Resolve(string? name, CounterSet known) => Identifiers.FirstOrDefault(one => one == name)
@@ -111,17 +93,3 @@ internal sealed record FieldRequest
             ? ("description", $"At most {CleanText.MaxDescriptionLength} characters.")
         : null;
 }
-
-/// <summary>The fields that rules and counters can use, and those that payments carry.</summary>
-/// <param name="Fields">The shop's defined fields.</param>
-/// <param name="Received">The fields in the newest 1,000 payments, defined or not. At most 100 are listed.</param>
-/// <param name="Identifiers">The built-in features that counters can use.</param>
-internal sealed record FieldsResponse(
-    IReadOnlyList<PaymentField> Fields, IReadOnlyList<ReceivedField> Received, IReadOnlyList<string> Identifiers);
-
-/// <summary>A field in recent payments.</summary>
-/// <param name="Name">The field's name.</param>
-/// <param name="Payments">The number of payments that have it.</param>
-/// <param name="WrongType">The number of payments whose value does not have the defined type.</param>
-/// <param name="Example">The newest value.</param>
-internal sealed record ReceivedField(string Name, int Payments, int WrongType, string Example);

@@ -103,13 +103,16 @@ internal static class NumberMatching
         public bool Allows(Bound bound) => bound.Operator switch
         {
             ComparisonOperator.Less => Min < bound.Number,
-            ComparisonOperator.AtMost => Min < bound.Number || (IncludesMin && Min == bound.Number),
+            ComparisonOperator.AtMost => ReachesDownTo(bound.Number),
             ComparisonOperator.Greater => Max > bound.Number,
-            ComparisonOperator.AtLeast => Max > bound.Number || (IncludesMax && Max == bound.Number),
-            ComparisonOperator.Equal => (Min < bound.Number || (IncludesMin && Min == bound.Number))
-                && (Max > bound.Number || (IncludesMax && Max == bound.Number)),
+            ComparisonOperator.AtLeast => ReachesUpTo(bound.Number),
+            ComparisonOperator.Equal => ReachesDownTo(bound.Number) && ReachesUpTo(bound.Number),
             _ => true,
         };
+
+        private bool ReachesDownTo(double number) => Min < number || (IncludesMin && Min == number);
+
+        private bool ReachesUpTo(double number) => Max > number || (IncludesMax && Max == number);
 
         /// <summary>Returns the intersection of the range with a comparison.</summary>
         public Range Intersect(Bound bound)

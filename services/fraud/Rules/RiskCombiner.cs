@@ -39,11 +39,10 @@ internal static class RiskCombiner
                 ? policy.BlockThreshold(amount)
                 : policy.PricedThreshold(amount, isAuthenticated));
 
-        // The customer is asked only if passing the check would release the payment.
-        var canStepUp = !isCleared && decision != FraudDecision.Block && CanStepUp(facts)
-            && (byRules.Decision == FraudDecision.Allow
-                || rules.Evaluate(Authenticate(facts), policy.ReviewThreshold(amount, isAuthenticated: true))
-                    is { Decision: FraudDecision.Allow });
+        bool PassingWouldRelease() => byRules.Decision == FraudDecision.Allow
+            || rules.Evaluate(Authenticate(facts), policy.ReviewThreshold(amount, isAuthenticated: true))
+                is { Decision: FraudDecision.Allow };
+        var canStepUp = !isCleared && decision != FraudDecision.Block && CanStepUp(facts) && PassingWouldRelease();
         threshold = canStepUp ? Math.Min(threshold, policy.StepUpThreshold(amount)) : threshold;
         var stepUp = canStepUp && (decision == FraudDecision.Review || probability > threshold);
 
@@ -51,14 +50,16 @@ internal static class RiskCombiner
         var modelReasons = modelStops || (stepUp && modelLeads)
             ? model?.Reasons(rules.GetFeatures(byRules.Reasons)) ?? []
             : [];
-        var reasons = byModel?.Decision > byRules.Decision
-            || (stepUp && decision == FraudDecision.Allow && modelLeads)
+        var modelIsStricter = byModel?.Decision > byRules.Decision;
+        var modelStepsUp = stepUp && decision == FraudDecision.Allow && modelLeads;
+        var reasons = modelIsStricter || modelStepsUp
             ? Rank(modelReasons.Concat(byRules.Reasons), byModel!, estimate)
             : byRules.Reasons.Concat(modelReasons.Where(reason => reason.Code != Assessment.OverallCode));
-        reasons = decision != FraudDecision.Allow || stepUp || isCleared
+        var isStopped = decision != FraudDecision.Allow || stepUp;
+        reasons = isStopped || isCleared
             ? reasons.OrderBy(reason => reason.Contribution < 0)
             : reasons.Where(reason => reason.Contribution is null || (reason.Contribution > 0 && byRules.Points > 0));
-        if (decision == FraudDecision.Allow && !stepUp && byModel is not null
+        if (!isStopped && byModel is not null
             && ReviewBudget.ExplainSkipped(byModel.Score, policy, amount, isAuthenticated) is { } skipped)
         {
             reasons = reasons.Prepend(skipped);

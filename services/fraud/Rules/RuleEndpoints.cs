@@ -151,7 +151,7 @@ internal static class RuleEndpoints
 
         var draft = await store.DraftAsync(
             request.Code!, definition, request.Note, ApiErrors.GetCallerName(user), cancellation);
-        return TypedResults.Created($"/v1/rules/{draft.Code}/versions/{draft.Version}", draft);
+        return TypedResults.Created($"/v1/rules/{draft.Code}/versions/{draft.Version}", draft.WithDescription());
     }
 
     private static Dictionary<string, string[]> ValidateDraft(

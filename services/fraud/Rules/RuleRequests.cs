@@ -57,116 +57,56 @@ internal sealed record CompiledCondition(string When, CompiledRule? Rule, IReadO
     }
 }
 
-/// <summary>The result of validating a condition.</summary>
-internal sealed record ValidationResponse
+/// <summary>Creates the response for a checked condition.</summary>
+internal static class ValidationResponseExtensions
 {
-    public required bool Valid { get; init; }
-
-    /// <summary>The errors and their positions.</summary>
-    public required IReadOnlyList<Diagnostic> Diagnostics { get; init; }
-
-    /// <summary>The condition as normalized text, or null if it is invalid.</summary>
-    public required string? When { get; init; }
-
-    /// <summary>The condition as JSON, or null if it is invalid.</summary>
-    public required JsonElement? Expression { get; init; }
-
-    /// <summary>The cost of evaluating the condition, or null if it is invalid.</summary>
-    public required RuleCost? Cost { get; init; }
-
-    /// <summary>The features that the condition uses.</summary>
-    public required IReadOnlyList<string> Features { get; init; }
-
-    /// <summary>The lists that the condition uses.</summary>
-    public required IReadOnlyList<string> Lists { get; init; }
-
-    public static ValidationResponse From(CompiledCondition condition) => new()
+    extension(ValidationResponse)
     {
-        Valid = condition.Rule is not null,
-        Diagnostics = condition.Diagnostics,
-        When = condition.Rule is { } rule ? ExpressionText.Write(rule.Expression) : null,
-        Expression = condition.Rule is { } tree ? ExpressionJson.ToElement(tree.Expression) : null,
-        Cost = condition.Rule?.Cost,
-        Features = condition.Rule?.Features ?? [],
-        Lists = condition.Rule?.Lists ?? [],
-    };
-}
-
-/// <summary>The active rules.</summary>
-internal sealed record RulesResponse
-{
-    /// <summary>An identifier of the set of active rules.</summary>
-    public required string Version { get; init; }
-
-    /// <summary>The score, from 0 to 1, from which a payment is held for review.</summary>
-    public required double ReviewAt { get; init; }
-
-    /// <summary>The rule weight, from 0 to 1, from which a payment is blocked.</summary>
-    public required double BlockAt { get; init; }
-
-    /// <summary>The rules: allow rules first, then the strongest first.</summary>
-    public required IReadOnlyList<NamedRule> Rules { get; init; }
-
-    /// <summary>The shadow rules, as code@version. They are evaluated but do not affect decisions.</summary>
-    public required IReadOnlyList<string> Shadow { get; init; }
-
-    /// <summary>The features that rules can use.</summary>
-    public required IReadOnlyList<FeatureResponse> Features { get; init; }
-}
-
-/// <summary>A feature that rules can use.</summary>
-internal sealed record FeatureResponse
-{
-    public required string Name { get; init; }
-
-    public required RuleType Type { get; init; }
-
-    /// <summary>The unit of a numeric feature. Null for a text feature.</summary>
-    public required string? Unit { get; init; }
-
-    /// <summary>A one-sentence description of the feature.</summary>
-    public required string Description { get; init; }
-
-    /// <summary>The formula of a named feature, or null if the feature is stored with the decision.</summary>
-    public string? Formula { get; init; }
-
-    public static FeatureResponse From(NamedFeature feature) => new()
-    {
-        Name = feature.Name,
-        Type = RuleSchema.Language.Schema.FindType(feature.Name)!.Value,
-        Unit = RuleSchema.Language.Schema.FindType(feature.Name) == RuleType.Number ? "number" : null,
-        Description = feature.Description,
-        Formula = feature.Formula,
-    };
-
-    public static IEnumerable<FeatureResponse> From(CounterSet own) =>
-        own.Fields.Select(one => (one.Feature, Type: one.RuleType, Text: one.Description ?? $"Your {one.Type} field."))
-            .Concat(own.Counters.Select(one => (one.Feature, Type: RuleType.Number, Text: one.Description)))
-            .Select(one => new FeatureResponse
-            {
-                Name = one.Feature,
-                Type = one.Type,
-                Unit = one.Type == RuleType.Number ? "number" : null,
-                Description = one.Text,
-            });
-
-    public static FeatureResponse From(FeatureSlot feature, string currency)
-    {
-        var (unit, text) = FeatureDescriptions.Describe(feature.Name, currency);
-        return new FeatureResponse { Name = feature.Name, Type = feature.Type, Unit = unit, Description = text };
+        public static ValidationResponse From(CompiledCondition condition) => new()
+        {
+            Valid = condition.Rule is not null,
+            Diagnostics = condition.Diagnostics,
+            When = condition.Rule is { } rule ? ExpressionText.Write(rule.Expression) : null,
+            Expression = condition.Rule is { } tree ? ExpressionJson.ToElement(tree.Expression) : null,
+            Cost = condition.Rule?.Cost,
+            Features = condition.Rule?.Features ?? [],
+            Lists = condition.Rule?.Lists ?? [],
+        };
     }
 }
 
-/// <summary>A rule version and its results in shadow mode.</summary>
-internal sealed record RuleVersionResponse
+/// <summary>Describes the features that rules can use.</summary>
+internal static class FeatureResponseExtensions
 {
-    public required StoredRule Rule { get; init; }
+    extension(FeatureResponse)
+    {
+        public static FeatureResponse From(NamedFeature feature) => new()
+        {
+            Name = feature.Name,
+            Type = RuleSchema.Language.Schema.FindType(feature.Name)!.Value,
+            Unit = RuleSchema.Language.Schema.FindType(feature.Name) == RuleType.Number ? "number" : null,
+            Description = feature.Description,
+            Formula = feature.Formula,
+        };
 
-    /// <summary>The condition as JSON, or null if it uses features that no longer exist.</summary>
-    public required JsonElement? Expression { get; init; }
+        public static IEnumerable<FeatureResponse> From(CounterSet own) =>
+            own.Fields
+                .Select(one => (one.Feature, Type: one.RuleType, Text: one.Description ?? $"Your {one.Type} field."))
+                .Concat(own.Counters.Select(one => (one.Feature, Type: RuleType.Number, Text: one.Description)))
+                .Select(one => new FeatureResponse
+                {
+                    Name = one.Feature,
+                    Type = one.Type,
+                    Unit = one.Type == RuleType.Number ? "number" : null,
+                    Description = one.Text,
+                });
 
-    /// <summary>The results since the version entered shadow mode, or null if it never did.</summary>
-    public required ShadowCounts? Shadow { get; init; }
+        public static FeatureResponse From(FeatureSlot feature, string currency)
+        {
+            var (unit, text) = FeatureDescriptions.Describe(feature.Name, currency);
+            return new FeatureResponse { Name = feature.Name, Type = feature.Type, Unit = unit, Description = text };
+        }
+    }
 }
 
 /// <summary>A request to create a draft version of a rule.</summary>

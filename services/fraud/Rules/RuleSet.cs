@@ -93,7 +93,7 @@ internal sealed class RuleSet
     /// </remarks>
     /// <param name="facts">The payment.</param>
     /// <param name="threshold">The probability from which a review pays. Points that reach it score 0.5.</param>
-    public RuleResult Evaluate(PaymentFacts facts, double threshold = 0.5)
+    public RuleEvaluation Evaluate(PaymentFacts facts, double threshold = 0.5)
     {
         var slots = RuleSchema.ToSlots(facts);
         var (matches, mayBeCleared) = FindMatches(slots);
@@ -130,7 +130,7 @@ internal sealed class RuleSet
             : score >= ReviewAt ? FraudDecision.Review
             : FraudDecision.Allow;
         var decision = Decide(action, byScore);
-        return new RuleResult
+        return new RuleEvaluation
         {
             Decision = decision == FraudDecision.Block && mayBeCleared ? FraudDecision.Review : decision,
             Score = score,

@@ -37,7 +37,8 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
             order by code, version
             """;
 
-        return await database.QueryAsync<StoredRule>(Sql, null, cancellation);
+        var rules = await database.QueryAsync<StoredRule>(Sql, null, cancellation);
+        return [.. rules.Select(rule => rule.WithDescription())];
     }
 
     /// <summary>Returns the versions of a rule, newest first. Empty if the rule does not exist.</summary>
@@ -177,7 +178,8 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
     {
         const string Sql = $"select {Columns} from rules where code = @code order by version desc";
 
-        return [.. await connection.QueryAsync<StoredRule>(Sql, new { code }, cancellation)];
+        var versions = await connection.QueryAsync<StoredRule>(Sql, new { code }, cancellation);
+        return [.. versions.Select(rule => rule.WithDescription())];
     }
 
     /// <summary>Writes a version and its audit entry in the current transaction.</summary>

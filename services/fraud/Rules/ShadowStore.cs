@@ -67,22 +67,3 @@ internal sealed class ShadowStore(NpgsqlDataSource database, TimeProvider clock)
         public required long HeldAllowed { get; init; }
     }
 }
-
-/// <summary>The results of a rule over at most its last 30 days in shadow mode.</summary>
-internal sealed record ShadowCounts
-{
-    /// <summary>The number of payments assessed while the rule was in shadow mode.</summary>
-    public required long Judged { get; init; }
-
-    /// <summary>The number of payments that the rule matched.</summary>
-    public required long Held { get; init; }
-
-    /// <summary>The number of matched payments that are now labelled as fraud.</summary>
-    public required long HeldFraud { get; init; }
-
-    /// <summary>The number of matched payments that are now labelled as genuine.</summary>
-    public required long HeldGenuine { get; init; }
-
-    /// <summary>The number of matched payments that were allowed.</summary>
-    public required long HeldAllowed { get; init; }
-}

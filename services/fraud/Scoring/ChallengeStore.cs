@@ -36,29 +36,3 @@ internal sealed class ChallengeStore(NpgsqlDataSource database, TimeProvider clo
             Sql, new { challenger.Version, since = since.UtcDateTime }, cancellation);
     }
 }
-
-/// <summary>The decisions that a challenger would have made, over at most the last 30 days.</summary>
-internal sealed record ChallengeCounts
-{
-    /// <summary>The number of payments that it scored.</summary>
-    [JsonPropertyName("asked")]
-    public required long Payments { get; init; }
-
-    /// <summary>The number of payments that it would have sent to review.</summary>
-    public required long Review { get; init; }
-
-    /// <summary>The number of payments that it would have blocked.</summary>
-    public required long Block { get; init; }
-
-    /// <summary>The number of payments on which the champion decided differently or was not used.</summary>
-    public required long Differing { get; init; }
-
-    /// <summary>The number of known frauds that it would have sent to review or blocked.</summary>
-    public required long Caught { get; init; }
-
-    /// <summary>The number of known genuine payments that it would have sent to review or blocked.</summary>
-    public required long Insulted { get; init; }
-
-    /// <summary>The number of known frauds that it would have allowed.</summary>
-    public required long Missed { get; init; }
-}

@@ -101,93 +101,25 @@ internal sealed record SuspensionRequest
     public string? Reason { get; init; }
 }
 
-/// <summary>The served models and their quality.</summary>
-internal sealed record ModelsResponse
+/// <summary>Creates the response for a model.</summary>
+internal static class ModelResponseExtensions
 {
-    public required ModelResponse? Champion { get; init; }
-
-    public required ModelResponse? Challenger { get; init; }
-
-    /// <summary>
-    /// The decisions that the challenger would have made since it was assigned. Null if there is no challenger.
-    /// </summary>
-    public required ChallengeCounts? Challenge { get; init; }
-
-    /// <summary>
-    /// The model version in use on the responding replica, or null if that replica uses only rules. A new champion is
-    /// loaded within two seconds.
-    /// </summary>
-    public required int? Serving { get; init; }
-
-    /// <summary>
-    /// The reason why only rules are used although there is a champion. Null if there is no fallback.
-    /// </summary>
-    public required string? Fallback { get; init; }
-
-    /// <summary>The version of the current cost policy.</summary>
-    public required string Policy { get; init; }
-
-    /// <summary>The cost policy, including the minimum gain that keeps reviews within the team's budget.</summary>
-    public required CostPolicy Costs { get; init; }
-
-    /// <summary>The model's quality measured against labels, newest week first.</summary>
-    public required IReadOnlyList<ModelOutcomes> Outcomes { get; init; }
-
-    /// <summary>The audit log of model changes, newest first.</summary>
-    public required IReadOnlyList<ModelChange> Changes { get; init; }
-}
-
-/// <summary>A model version that is the champion or the challenger.</summary>
-internal sealed record ModelResponse
-{
-    /// <summary>The version of the model.</summary>
-    public required int Version { get; init; }
-
-    /// <summary>The name of the training algorithm.</summary>
-    public required string Trainer { get; init; }
-
-    /// <summary>The time at which it took this role.</summary>
-    public required DateTimeOffset Since { get; init; }
-
-    /// <summary>The time of the first payment in the training data, or null if the model cannot be loaded.</summary>
-    public required DateTimeOffset? LearntFrom { get; init; }
-
-    /// <summary>The time of the last payment in its training data.</summary>
-    public required DateTimeOffset? LearntTo { get; init; }
-
-    /// <summary>The number of payments in its training data.</summary>
-    public required long? Payments { get; init; }
-
-    /// <summary>The number of frauds in its training data.</summary>
-    public required long? Frauds { get; init; }
-
-    public required DateTimeOffset? SuspendedAt { get; init; }
-
-    public required string? SuspendedBecause { get; init; }
-
-    public required string? SuspendedBy { get; init; }
-
-    /// <summary>
-    /// The time at which an analyst resumed the model, after which it is not suspended automatically. Null if none did.
-    /// </summary>
-    public required DateTimeOffset? TrustedAt { get; init; }
-
-    /// <summary>How recent payments differ from the training data. Null until the first check.</summary>
-    public required ModelDrift? Drift { get; init; }
-
-    public static ModelResponse From(ModelRole role, ServedModel? served) => new()
+    extension(ModelResponse)
     {
-        Version = role.Version,
-        Trainer = role.Trainer,
-        Since = role.Since,
-        LearntFrom = served?.Model.TrainedOn.From,
-        LearntTo = served?.Model.TrainedOn.To,
-        Payments = served?.Model.TrainedOn.Rows,
-        Frauds = served?.Model.TrainedOn.Frauds,
-        SuspendedAt = role.SuspendedAt,
-        SuspendedBecause = role.SuspendedBecause,
-        SuspendedBy = role.SuspendedBy,
-        TrustedAt = role.TrustedAt,
-        Drift = role.ReadDrift(),
-    };
+        public static ModelResponse From(ModelRole role, ServedModel? served) => new()
+        {
+            Version = role.Version,
+            Trainer = role.Trainer,
+            Since = role.Since,
+            LearntFrom = served?.Model.TrainedOn.From,
+            LearntTo = served?.Model.TrainedOn.To,
+            Payments = served?.Model.TrainedOn.Rows,
+            Frauds = served?.Model.TrainedOn.Frauds,
+            SuspendedAt = role.SuspendedAt,
+            SuspendedBecause = role.SuspendedBecause,
+            SuspendedBy = role.SuspendedBy,
+            TrustedAt = role.TrustedAt,
+            Drift = role.ReadDrift(),
+        };
+    }
 }

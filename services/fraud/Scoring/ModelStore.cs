@@ -319,19 +319,3 @@ internal sealed record ModelRole
     public ModelDrift? ReadDrift() =>
         Drift is null ? null : JsonSerializer.Deserialize<ModelDrift>(Drift, JsonSerializerOptions.Web);
 }
-
-/// <summary>An entry in the audit log of model versions.</summary>
-internal sealed record ModelChange
-{
-    /// <summary>The version of the model.</summary>
-    public required int Version { get; init; }
-
-    /// <summary>promoted, challenging, suspended or resumed.</summary>
-    public required string Change { get; init; }
-
-    public required string? Reason { get; init; }
-
-    public required string MadeBy { get; init; }
-
-    public required DateTimeOffset MadeAt { get; init; }
-}

@@ -139,20 +139,3 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
         };
     }
 }
-
-/// <summary>The quality of a model version's scores over one week of payments.</summary>
-internal sealed record ModelOutcomes
-{
-    /// <summary>The version of the model.</summary>
-    public required int Version { get; init; }
-
-    public required DateTimeOffset From { get; init; }
-
-    public required DateTimeOffset To { get; init; }
-
-    /// <summary>The quality metrics by name.</summary>
-    public required IReadOnlyDictionary<string, double> Metrics { get; init; }
-
-    /// <summary>The number of labelled payments that the metrics are based on.</summary>
-    public required int Payments { get; init; }
-}

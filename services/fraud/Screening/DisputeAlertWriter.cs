@@ -20,7 +20,8 @@ internal sealed class DisputeAlertWriter(
     public async Task RunAsync(CancellationToken cancellation)
     {
         const string Due = $"""
-            select {Dispute.Columns} from labels where alert_due and counted is not null order by position limit 200
+            select {DisputeStore.Columns} from labels
+            where alert_due and counted is not null order by position limit 200
             """;
 
         foreach (var dispute in await database.QueryAsync<Dispute>(Due, null, cancellation))
@@ -63,7 +64,13 @@ internal sealed class DisputeAlertWriter(
         {
             Action = FraudDecision.Review,
             Score = 1,
-            Risk = new() { Probability = 1, Level = "high", ExpectedLoss = decision.Amount.BaseAmount, Source = "rules" },
+            Risk = new()
+            {
+                Probability = 1,
+                Level = "high",
+                ExpectedLoss = decision.Amount.BaseAmount,
+                Source = "rules",
+            },
             Reasons = [new FraudReason { Code = code, Text = text, Value = 1, Threshold = 1 }],
             StepUp = false,
             Backfill = false,

@@ -43,9 +43,10 @@ internal sealed class RevisionWriter(
             }
 
             var revised = HoldIfTaken(before, await EvaluateAsync(connection, pending, recorded, cancellation));
-            var changesAlert = revised.Action != before.Action || revised.NeedsAlert != before.NeedsAlert
-                || (revised.NeedsAlert && revised.Risk != before.Risk)
-                || (revised.NeedsAlert && pending.Report is not null && revised.OrderId != before.OrderId);
+            var changesDecision = revised.Action != before.Action || revised.NeedsAlert != before.NeedsAlert;
+            var reportAddsOrder = pending.Report is not null && revised.OrderId != before.OrderId;
+            var changesDetails = revised.Risk != before.Risk || reportAddsOrder;
+            var changesAlert = changesDecision || (revised.NeedsAlert && changesDetails);
             if (!changesAlert && revised.ExpectedLoss == before.ExpectedLoss)
             {
                 simple.Add((pending, revised));

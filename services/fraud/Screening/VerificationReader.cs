@@ -94,16 +94,20 @@ internal sealed class VerificationReader(
     }
 
     private static bool IsSame(ModelPrediction? one, ModelPrediction? other) =>
-        (one is null && other is null)
-        || (one is not null && other is not null && one.Decision == other.Decision
-            && IsSame(one.Score, other.Score) && IsSame(one.Anomaly ?? -1, other.Anomaly ?? -1));
+        one is null || other is null
+            ? one == other
+            : one.Decision == other.Decision && IsSame(one.Score, other.Score)
+                && IsSame(one.Anomaly ?? -1, other.Anomaly ?? -1);
 
-    private static bool IsSame(Decision decision, RiskResult result) =>
-        (decision.Action == result.Decision || (decision.IsTaken && decision.Action == result.WithoutBlock().Decision))
-        && IsSame(decision.Score, result.Score)
-        && decision.Reasons.Where(reason => !ModelReasons.Includes(reason)).ToArray() is var byRules
-        && byRules.Length == result.Reasons.Count
-        && byRules.Zip(result.Reasons, IsSame).All(same => same);
+    private static bool IsSame(Decision decision, RiskResult result)
+    {
+        var isHeldInstead = decision.IsTaken && decision.Action == result.WithoutBlock().Decision;
+        var isSameAction = decision.Action == result.Decision || isHeldInstead;
+        var byRules = decision.Reasons.Where(reason => !ModelReasons.Includes(reason)).ToArray();
+        var hasSameReasons = byRules.Length == result.Reasons.Count
+            && byRules.Zip(result.Reasons, IsSame).All(same => same);
+        return isSameAction && hasSameReasons && IsSame(decision.Score, result.Score);
+    }
 
     // Rule texts are stored with the rules, but the choice and texts of a model's reasons depend on the release.
     private static bool IsSame(FraudReason one, FraudReason other) =>

@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using Ecom.Api.Fraud;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Setup;
 using Ecom.Fraud.Alerts;

@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;

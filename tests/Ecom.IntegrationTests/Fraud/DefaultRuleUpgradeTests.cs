@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Dapper;
+using Ecom.Api.Fraud;
 using Ecom.Cli.Infrastructure;
 using Ecom.Fraud;
 using Ecom.Fraud.Rules;

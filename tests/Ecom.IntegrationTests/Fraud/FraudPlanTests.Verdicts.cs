@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
 using Ecom.Fraud.Clearances;

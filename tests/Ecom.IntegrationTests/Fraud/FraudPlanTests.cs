@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api.Fraud;
 using Ecom.Contracts;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Fraud;

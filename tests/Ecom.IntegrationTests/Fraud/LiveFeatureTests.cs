@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
+using Ecom.Api.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;

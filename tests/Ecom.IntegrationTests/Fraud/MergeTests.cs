@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Ecom.Api.Fraud;
 using Ecom.Contracts.Fraud;
 using Ecom.Features;
 using Ecom.Fraud.Decisions;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Dapper;
+using Ecom.Api.Fraud;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
 using Ecom.Features.Payments;

@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Api.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud;
 using Ecom.Fraud.Decisions;

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Dapper;
+using Ecom.Api.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Ecom.Api.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;

@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using Ecom.Api.Fraud;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
 using Ecom.Features;

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Dapper;
+using Ecom.Api.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Labels;

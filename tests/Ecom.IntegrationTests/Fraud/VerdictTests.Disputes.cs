@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Screening;
 using Ecom.Testing;

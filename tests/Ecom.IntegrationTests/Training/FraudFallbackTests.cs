@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api.Fraud;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Training;

@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Fraud;
+using Ecom.Api.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;

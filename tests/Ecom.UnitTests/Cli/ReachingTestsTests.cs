@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Cli.Testing;
 
 namespace Ecom.UnitTests.Cli;

@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Decisions;

@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Scoring;
 using Ecom.Testing;

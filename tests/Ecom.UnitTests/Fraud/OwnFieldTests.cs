@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api.Fraud;
 using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;

@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Decisions;

@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Fraud.Scoring;
 
 namespace Ecom.UnitTests.Fraud;

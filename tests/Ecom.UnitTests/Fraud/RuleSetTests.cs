@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud;
 using Ecom.Fraud.Decisions;
@@ -112,7 +113,7 @@ public sealed class RuleSetTests
     public void Shipping_to_another_country_counts_as_elsewhere_without_street_addresses(
         string code, double amount, double isNew, double isCardAbroad)
     {
-        RuleResult EvaluateCountry(double isOtherCountry) => Weighted().Evaluate(Facts(
+        RuleEvaluation EvaluateCountry(double isOtherCountry) => Weighted().Evaluate(Facts(
             ("amount", amount), ("customer_is_new", isNew), ("card_payments_30d", 0),
             ("customer_payments_365d", isNew == 1 ? 0 : 5), ("amount_over_customer_habit", isNew == 1 ? null : 4),
             ("device_is_new_to_customer", 1), ("card_country_differs_from_ip", isCardAbroad),

@@ -1,3 +1,4 @@
+using Ecom.Api.Fraud;
 using Ecom.Features;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Features;

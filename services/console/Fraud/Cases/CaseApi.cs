@@ -1,4 +1,5 @@
 using System.Net;
+using Ecom.Api.Fraud;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Microsoft.AspNetCore.Components;
@@ -30,7 +31,7 @@ internal static class CaseApi
             .Select(name => KeyValuePair.Create(name, navigation.GetQuery(name)))
             .Where(filter => filter.Value is not null));
 
-    public static Task ChangeCaseAsync(this ServiceApi api, FraudCase target, string action, object? body = null) =>
+    public static Task ChangeCaseAsync(this ServiceApi api, Case target, string action, object? body = null) =>
         ExplainConflictAsync(api.Fraud($"v1/cases/{target.CaseId}/{action}").PostAsync(body));
 
     /// <summary>Replaces the service's messages about versions and locks, which are written for programs.</summary>
