@@ -8,7 +8,7 @@ using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
-    Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Fraud.Alerts.Alert>,
+    Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Api.Fraud.Alert>,
     Microsoft.AspNetCore.Http.HttpResults.ValidationProblem,
     Microsoft.AspNetCore.Http.HttpResults.ProblemHttpResult>;
 

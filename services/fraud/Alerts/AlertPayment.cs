@@ -1,4 +1,3 @@
-using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Alerts;

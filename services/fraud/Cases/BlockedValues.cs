@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ecom.Fraud.Cases;
 
 /// <summary>A block list to which values were added.</summary>

@@ -9,7 +9,7 @@ using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
-    Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Fraud.Cases.Case>,
+    Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Api.Fraud.Case>,
     Microsoft.AspNetCore.Http.HttpResults.ValidationProblem,
     Microsoft.AspNetCore.Http.HttpResults.ProblemHttpResult>;
 

@@ -1,5 +1,3 @@
-using Ecom.Contracts.Fraud;
-
 namespace Ecom.Fraud.Cases;
 
 /// <summary>Creates the events of a case.</summary>

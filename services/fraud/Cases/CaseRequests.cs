@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Api;
 using Ecom.Shops.Cleaning;
 
 namespace Ecom.Fraud.Cases;

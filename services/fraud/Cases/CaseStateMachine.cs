@@ -1,5 +1,4 @@
 using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Api;
 
 namespace Ecom.Fraud.Cases;
 

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Features;

@@ -1,6 +1,3 @@
-using System.Text.Json.Serialization;
-using Ecom.Contracts.Fraud;
-
 namespace Ecom.Fraud.Decisions;
 
 /// <summary>Creates the response for a decision.</summary>

@@ -1,5 +1,3 @@
-using Ecom.Contracts.Fraud;
-
 namespace Ecom.Fraud.Decisions;
 
 /// <summary>Records the state of a decision as a revision.</summary>

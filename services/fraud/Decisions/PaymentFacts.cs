@@ -1,6 +1,4 @@
-using System.Text.Json.Serialization;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Counters;
 
 namespace Ecom.Fraud.Decisions;
 

@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using Ecom.Fraud.Decisions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Ecom.Fraud.Decisions;
 using Ecom.Shops.Cleaning;
 
 namespace Ecom.Fraud.Lists;

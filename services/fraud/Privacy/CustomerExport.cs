@@ -1,6 +1,5 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Clearances;
 using Ecom.Fraud.Decisions;
 
 namespace Ecom.Fraud.Privacy;

@@ -1,4 +1,3 @@
-using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Rings;

@@ -1,4 +1,3 @@
-using System.ComponentModel.DataAnnotations;
 using Ecom.Fraud.Lists;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;

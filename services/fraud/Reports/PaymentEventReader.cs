@@ -1,5 +1,4 @@
 using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Decisions;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

@@ -1,5 +1,4 @@
 using Ecom.Fraud.Api;
-using Ecom.Fraud.Rings;
 using Ecom.Hosting.Http;
 using Npgsql;
 

@@ -1,6 +1,5 @@
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
-using Ecom.Fraud.Scoring;
 using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;

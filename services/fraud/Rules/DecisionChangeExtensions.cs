@@ -1,5 +1,3 @@
-using Ecom.Contracts.Fraud;
-
 namespace Ecom.Fraud.Rules;
 
 /// <summary>Counts the payments whose decision would change.</summary>

@@ -1,5 +1,3 @@
-using Ecom.Fraud.Decisions;
-
 namespace Ecom.Fraud.Rules;
 
 /// <summary>The default rules. Their points are log-odds, and about 4 hold a payment of ordinary size.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;

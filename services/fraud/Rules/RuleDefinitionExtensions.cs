@@ -1,7 +1,4 @@
-using System.Text.Json.Serialization;
 using Ecom.Fraud.Api;
-using Ecom.Fraud.Decisions;
-using Ecom.Fraud.Lists;
 using Ecom.Rules.Evaluation;
 
 namespace Ecom.Fraud.Rules;

@@ -1,5 +1,4 @@
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Decisions;
 
 namespace Ecom.Fraud.Rules;
 

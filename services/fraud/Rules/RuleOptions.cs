@@ -1,5 +1,3 @@
-using Ecom.Fraud.Decisions;
-
 namespace Ecom.Fraud.Rules;
 
 /// <summary>A rule in the configuration. Its key is the rule code that alerts show.</summary>

@@ -18,7 +18,7 @@ internal sealed class RuleSet
     private readonly PreparedRule[] _rules;
     private readonly RuleSetContent _content;
 
-    /// <param name="content">The rules, which must be valid. See <see cref="RuleDefinition.Validate"/>.</param>
+    /// <param name="content">The rules, which must be valid. See <see cref="RuleDefinitionExtensions"/>.</param>
     public RuleSet(RuleSetContent content)
     {
         _content = content with

@@ -1,4 +1,3 @@
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Rules;

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Ecom.Fraud.Labels;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Ecom.Contracts.Fraud;
 
 namespace Ecom.Fraud.Scoring;

@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Fraud;
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 
 namespace Ecom.Fraud.Scoring;

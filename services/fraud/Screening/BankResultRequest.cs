@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Ecom.Fraud.Decisions;
 using Ecom.Shops.Cleaning;
 
 namespace Ecom.Fraud.Screening;

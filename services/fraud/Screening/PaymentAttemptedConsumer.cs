@@ -1,5 +1,4 @@
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Imports;
 using Ecom.Messaging;
 using MassTransit;

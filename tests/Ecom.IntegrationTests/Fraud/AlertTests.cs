@@ -7,8 +7,6 @@ using Ecom.Api.Fraud;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Cases;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Screening;

@@ -6,7 +6,6 @@ using Dapper;
 using Ecom.Api.Fraud;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Screening;

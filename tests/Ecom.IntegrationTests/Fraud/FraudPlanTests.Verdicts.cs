@@ -2,7 +2,6 @@ using Ecom.Api.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Cases;
 using Ecom.Fraud.Clearances;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Reports;

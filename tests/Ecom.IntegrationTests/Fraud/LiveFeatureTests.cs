@@ -7,7 +7,6 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;

@@ -6,7 +6,6 @@ using System.Text.Json.Serialization;
 using Dapper;
 using Ecom.Api.Fraud;
 using Ecom.Fraud;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Recovery;
 using Ecom.Fraud.Screening;

@@ -1,7 +1,6 @@
 using Dapper;
 using Ecom.Api.Fraud;
 using Ecom.Contracts.Payments;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Screening;
 using Ecom.Simulator;
 using Microsoft.Extensions.DependencyInjection;

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Api.Fraud;
 using Ecom.Fraud;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Screening;
 using Ecom.Hosting.Keys;

@@ -1,4 +1,3 @@
-using Ecom.Api.Fraud;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Screening;
 using Ecom.Testing;

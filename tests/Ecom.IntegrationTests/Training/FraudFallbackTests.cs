@@ -3,7 +3,6 @@ using Ecom.Api.Fraud;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Training;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Screening;

@@ -1,4 +1,3 @@
-using Ecom.Api.Fraud;
 using Ecom.Cli.Testing;
 
 namespace Ecom.UnitTests.Cli;

@@ -1,6 +1,5 @@
 using Ecom.Api.Fraud;
 using Ecom.Fraud.Alerts;
-using Ecom.Fraud.Api;
 using Ecom.Fraud.Cases;
 
 namespace Ecom.UnitTests.Fraud;

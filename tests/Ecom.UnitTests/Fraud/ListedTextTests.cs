@@ -1,5 +1,4 @@
 using Ecom.Api.Fraud;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Screening;
 using Ecom.Shops.Privacy;

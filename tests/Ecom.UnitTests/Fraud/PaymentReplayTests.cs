@@ -3,9 +3,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Replay;
-using Ecom.Fraud.Rules;
 
 namespace Ecom.UnitTests.Fraud;
 

@@ -1,4 +1,3 @@
-using Ecom.Api.Fraud;
 using Ecom.Features;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Features;
