@@ -98,5 +98,5 @@ internal sealed class CustomerSelection(IReadOnlyDictionary<string, string?> fil
     private string? DescribePeriod(string? text) =>
         !DateOnly.TryParse(text, CultureInfo.InvariantCulture, out var day) ? text
         : filters["period"] == "week" ? $"week of {Format.Day(day)}"
-        : day.ToString("MMMM yyyy", CultureInfo.InvariantCulture);
+        : Format.Month(day);
 }

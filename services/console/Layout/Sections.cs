@@ -78,8 +78,7 @@ internal static class Sections
         new(
             "Models",
             Icons.Material.Outlined.Insights,
-            new("Models", "/models", Access.View),
-            new("Features", "/features", Access.View)),
+            new Tab("Models", "/models", Access.View)),
 
         new(
             "Data",

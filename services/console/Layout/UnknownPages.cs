@@ -11,6 +11,7 @@ internal static class UnknownPages
         ["/fraud/baselines"] = "/fraud/rules",
         ["/recommendations/mailings"] = "/audiences/mailings",
         ["/runs"] = "/models",
+        ["/features"] = "/models",
         ["/planning"] = "/stock",
         ["/stock/health"] = "/products?show=stock",
         ["/stock/launches"] = Links.Calendar("launch"),

@@ -51,7 +51,7 @@ internal static class ModelText
     public static string? Help(string metric) => _metrics.GetValueOrDefault(metric).Help;
 
     /// <summary>Formats one of the metrics, with its confidence interval if it has one.</summary>
-    public static string Value(Dictionary<string, double>? metrics, string name) =>
+    public static string Value(IReadOnlyDictionary<string, double>? metrics, string name) =>
         metrics is null || !metrics.TryGetValue(name, out var value) ? Format.None
         : metrics.TryGetValue($"{name}.low", out var low) && metrics.TryGetValue($"{name}.high", out var high)
             ? $"{Format.Number(value, 4)} ({Format.Number(low, 3)} to {Format.Number(high, 3)})"

@@ -1,6 +1,7 @@
 using Ecom.Api.Forecasting;
 using Ecom.Api.Fraud;
 using Ecom.Api.Ingestion;
+using Ecom.Api.Training;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Ecom.Console.Connectors;
@@ -128,7 +129,7 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
     private async Task<WorkItem[]> ReadRollbackAsync(CancellationToken cancellation)
     {
-        var model = await api.Training($"v1/models/recommendation").FindAsync<ModelDetails>(cancellation);
+        var model = await api.Training($"v1/models/recommendation").FindAsync<ModelResponse>(cancellation);
         return model?.Promotions is not [{ IsRollback: true }, ..] ? [] : [new(
             "Review the rollback of the recommendation model",
             Links.Model(model.Name),
@@ -138,7 +139,7 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
     private async Task<WorkItem[]> ReadModelsAsync(CancellationToken cancellation)
     {
-        var models = await api.Training($"v1/models").GetAsync<ModelSummary[]>(cancellation);
+        var models = await api.Training($"v1/models").GetAsync<ModelRow[]>(cancellation);
         return [.. models.Where(model => model.StoppedRunId is not null).Select(model => new WorkItem(
             $"Repair the data of the {model.Name} model",
             $"/models/runs/{model.StoppedRunId}",

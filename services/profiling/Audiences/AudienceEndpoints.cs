@@ -95,7 +95,7 @@ internal static class AudienceEndpoints
             Size = found.Size,
             Consenting = found.Consenting,
             Matching = found.Matching,
-            Sample = [.. found.Sample.Select(profile => AudienceMember.From(profile, enteredAt: null))],
+            Sample = [.. found.Sample.Select(profile => AudienceMembers.From(profile, enteredAt: null))],
             Notes = await GetNotesAsync(
                 condition, found.Size > 0 && found.Size == found.Consenting, store, values, cancellation),
         });
@@ -185,7 +185,7 @@ internal static class AudienceEndpoints
             : ApiErrors.Conflict($"Another audience is called \"{edited.Name}\". Choose another name.");
     }
 
-    private static async Task<Results<Ok<Page<Audience>>, ValidationProblem>> GetAudiences(
+    private static async Task<Results<Ok<Api.Profiling.Page<Audience>>, ValidationProblem>> GetAudiences(
         AudienceStore store,
         [AsParameters] Paging paging,
         CancellationToken cancellation,
@@ -204,7 +204,8 @@ internal static class AudienceEndpoints
         }
 
         var found = await store.ListAsync(after, limit, retired, cancellation);
-        return TypedResults.Ok(new Page<Audience>(found, paging.LinkNext(found, limit, one => one.AudienceId)));
+        return TypedResults.Ok(
+            new Api.Profiling.Page<Audience>(found, paging.LinkNext(found, limit, one => one.AudienceId)));
     }
 
     private static async Task<Results<Ok<Audience>, ProblemHttpResult>> GetAudience(

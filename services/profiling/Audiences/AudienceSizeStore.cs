@@ -32,8 +32,3 @@ internal sealed class AudienceSizeStore(NpgsqlDataSource database, Shop shop, Ti
         new DailySize(Today, audience.Size ?? 0),
     ];
 }
-
-/// <summary>The size of an audience on one day.</summary>
-/// <param name="Day">The day in the shop's time zone.</param>
-/// <param name="Size">The number of members at the day's last count, without the control group.</param>
-internal sealed record DailySize(DateOnly Day, long Size);

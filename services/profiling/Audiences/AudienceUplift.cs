@@ -1,5 +1,3 @@
-using Ecom.Profiling.Audiences.Campaigns;
-
 namespace Ecom.Profiling.Audiences;
 
 /// <summary>The extra sales of all members of an audience or campaign, compared with its control group.</summary>

@@ -43,7 +43,7 @@ internal static class ControlEndpoints
                 ? FindShortage(members, control)
                 : "The audience was retired, which deleted its groups.";
             double count = members?.Customers ?? 0;
-            var total = note is not null ? null : Difference.Compute(
+            var total = note is not null ? null : Subtract(
                 members!, control!, one => count * one.Net, one => count * count * one.VarianceOfNet, digits: 0);
             found.Add(audience with
             {
@@ -88,13 +88,13 @@ internal static class ControlEndpoints
         var note = FindShortage(members, control);
         return new GroupComparison
         {
-            Members = GroupResponse.From(members),
-            Control = GroupResponse.From(control),
+            Members = Summarise(members),
+            Control = Summarise(control),
             Orders = note is null
-                ? Difference.Compute(members!, control!, one => one.Orders, one => one.VarianceOfOrders, digits: 4)
+                ? Subtract(members!, control!, one => one.Orders, one => one.VarianceOfOrders, digits: 4)
                 : null,
             Spent = note is null
-                ? Difference.Compute(members!, control!, one => one.Spent, one => one.VarianceOfSpent, digits: 0)
+                ? Subtract(members!, control!, one => one.Spent, one => one.VarianceOfSpent, digits: 0)
                 : null,
             Note = note,
         };
@@ -103,61 +103,23 @@ internal static class ControlEndpoints
     private static string? FindShortage(GroupResult? members, GroupResult? control) => GroupSizes.FindShortage(
         members?.Customers ?? 0, control?.Customers ?? 0, members?.Buyers + control?.Buyers ?? 0);
 
-    /// <summary>The results of the members and the control group, and the differences between them.</summary>
-    internal sealed record GroupComparison
+    private static GroupResponse Summarise(GroupResult? group) => group is null
+        ? new GroupResponse(0, 0, 0, 0)
+        : new GroupResponse(group.Customers, Math.Round(group.Orders, 4), Math.Round(group.Spent), group.Buyers);
+
+    private static Difference Subtract(
+        GroupResult members,
+        GroupResult control,
+        Func<GroupResult, double> mean,
+        Func<GroupResult, double> variance,
+        int digits)
     {
-        public required GroupResponse Members { get; init; }
-
-        public required GroupResponse Control { get; init; }
-
-        /// <summary>The difference in orders per customer. Null if there are too few customers or buyers.</summary>
-        public required Difference? Orders { get; init; }
-
-        /// <summary>
-        /// The difference in spend per customer, in minor units of the base currency. Null if there are too few
-        /// customers or buyers.
-        /// </summary>
-        public required Difference? Spent { get; init; }
-
-        /// <summary>The reason why the groups were not compared, or null if they were.</summary>
-        public required string? Note { get; init; }
-    }
-
-    /// <summary>The results of a group since its customers entered the audience.</summary>
-    /// <param name="Customers">The number of customers who entered, including those who have left since.</param>
-    /// <param name="OrdersEach">The mean number of orders per customer.</param>
-    /// <param name="SpentEach">The mean spend per customer after refunds, in minor units of the base currency.</param>
-    /// <param name="Buyers">The number of customers with at least one order.</param>
-    internal sealed record GroupResponse(int Customers, double OrdersEach, double SpentEach, int Buyers)
-    {
-        public static GroupResponse From(GroupResult? group) => group is null
-            ? new GroupResponse(0, 0, 0, 0)
-            : new GroupResponse(group.Customers, Math.Round(group.Orders, 4), Math.Round(group.Spent), group.Buyers);
-    }
-
-    /// <summary>The members' mean minus the control group's mean.</summary>
-    /// <param name="Value">The difference.</param>
-    /// <param name="From">The lower bound of the 95% confidence interval.</param>
-    /// <param name="To">The upper bound of the 95% confidence interval.</param>
-    /// <param name="IsCertain">
-    /// Whether the difference is statistically significant: the interval does not contain 0.
-    /// </param>
-    internal sealed record Difference(double Value, double From, double To, bool IsCertain)
-    {
-        public static Difference Compute(
-            GroupResult members,
-            GroupResult control,
-            Func<GroupResult, double> mean,
-            Func<GroupResult, double> variance,
-            int digits)
-        {
-            var value = mean(members) - mean(control);
-            var margin = Z95 * Math.Sqrt(ArmSample.VarianceOfDifference(
-                new ArmSample(members.Customers, mean(members), variance(members)),
-                new ArmSample(control.Customers, mean(control), variance(control))));
-            return new Difference(
-                Math.Round(value, digits), Math.Round(value - margin, digits), Math.Round(value + margin, digits),
-                Math.Abs(value) > margin);
-        }
+        var value = mean(members) - mean(control);
+        var margin = Z95 * Math.Sqrt(ArmSample.VarianceOfDifference(
+            new ArmSample(members.Customers, mean(members), variance(members)),
+            new ArmSample(control.Customers, mean(control), variance(control))));
+        return new Difference(
+            Math.Round(value, digits), Math.Round(value - margin, digits), Math.Round(value + margin, digits),
+            Math.Abs(value) > margin);
     }
 }

@@ -30,12 +30,13 @@ internal sealed class CustomerValueReader
                 .Select(field => (field, _schema.Find(field.Name)!.Value.Slot)),
         ];
         Columns = string.Concat(_read.Select((one, at) => $", {GetColumn(one.Field, at)}"));
-        Joins = (_read.Any(one => one.Field.Sql.StartsWith("g.", StringComparison.Ordinal))
-                ? "left join customer_segments g on g.customer_id = p.customer_id " : "")
-            + (_read.Any(one => one.Field.IsPredicted)
-                ? "left join predictions s on s.customer_id = p.customer_id" : "")
-            + string.Concat(_read.Select((one, at) => forAll && one.Field.SetSql is { } set
-                ? $" left join ({Bind(set, at)}) t{at} on t{at}.customer_id = p.customer_id" : ""));
+        var needsSegments = _read.Any(one => one.Field.Sql.StartsWith("g.", StringComparison.Ordinal));
+        var needsPredictions = _read.Any(one => one.Field.IsPredicted);
+        var totalJoins = _read.Select((one, at) => forAll && one.Field.SetSql is { } set
+            ? $" left join ({Bind(set, at)}) t{at} on t{at}.customer_id = p.customer_id" : "");
+        Joins = (needsSegments ? "left join customer_segments g on g.customer_id = p.customer_id " : "")
+            + (needsPredictions ? "left join predictions s on s.customer_id = p.customer_id" : "")
+            + string.Concat(totalJoins);
     }
 
     /// <summary>The fields that read events or the cart.</summary>

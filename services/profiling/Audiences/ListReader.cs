@@ -66,7 +66,7 @@ internal sealed class ListReader(NpgsqlDataSource database, AudienceMemberStore 
         var predictions = scored.ToDictionary(one => one.CustomerId);
         var products = await audiences.OpenProductsAsync(connection, cancellation);
         var matched = await products.ReadAsync(list.AudienceId, [.. entered.Keys], cancellation);
-        return [.. profiles.Select(profile => AudienceMember.From(profile, entered[profile.CustomerId]) with
+        return [.. profiles.Select(profile => AudienceMembers.From(profile, entered[profile.CustomerId]) with
         {
             MatchedProducts = matched.GetValueOrDefault(profile.CustomerId),
             Predictions = predictions.GetValueOrDefault(profile.CustomerId),

@@ -1,7 +1,6 @@
 using System.Text;
 using Ecom.Contracts.Profiles;
 using Ecom.Hosting.Http;
-using Ecom.Profiling.Profiles;
 
 namespace Ecom.Profiling.Audiences;
 

@@ -37,7 +37,7 @@ internal static class MemberEndpoints
             ? TypedResults.Ok(await sizes.ReadAsync(audience, cancellation))
             : NotFound();
 
-    private static async Task<Results<Ok<Page<AudienceMember>>, ValidationProblem, ProblemHttpResult>>
+    private static async Task<Results<Ok<Api.Profiling.Page<AudienceMember>>, ValidationProblem, ProblemHttpResult>>
         GetAudienceMembers(
             Guid id,
             ListReader lists,
@@ -56,7 +56,7 @@ internal static class MemberEndpoints
         }
 
         var members = await lists.ReadMembersAsync(id, paging.Cursor ?? "", limit, cancellation);
-        return TypedResults.Ok(new Page<AudienceMember>(
+        return TypedResults.Ok(new Api.Profiling.Page<AudienceMember>(
             await lists.DescribeAsync(list, members, withPredictions: false, cancellation),
             paging.LinkNext(members, limit, member => member.CustomerId)));
     }

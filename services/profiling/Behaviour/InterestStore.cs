@@ -1,5 +1,4 @@
 using Ecom.Profiling.Events;
-using Ecom.Profiling.Profiles;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -50,8 +50,11 @@ internal sealed record EventSelection(string Name, string Kind, EventWindow Wind
         Uses("group", "category", "brand", "attribute", "kept") || Followers.Any(one => one.Events.Same == "group");
 
     /// <summary>Whether each product of an event must be looked at.</summary>
-    public bool UsesLines => HasLines && (Kind == nameof(Cart) || ReadsProducts || UsesCatalogue
-        || Uses("product", "price", "quantity") || Followers.Any(one => one.Events.Same is not null));
+    public bool UsesLines => HasLines && (Kind == nameof(Cart) || ReadsProducts || FiltersLines || PairsProducts);
+
+    private bool FiltersLines => UsesCatalogue || Uses("product", "price", "quantity");
+
+    private bool PairsProducts => Followers.Any(one => one.Events.Same is not null);
 
     /// <summary>Returns whether one of the fields is used.</summary>
     public bool Uses(params string[] fields) => Parts.Select(EventField.GetName).Append(Same).Intersect(fields).Any();

@@ -5,7 +5,7 @@ internal sealed record Destination
 {
     public const string Klaviyo = "klaviyo";
     public const string Brevo = "brevo";
-    public const string Webhook = "webhook";
+    public const string Webhook = DestinationResponse.Webhook;
 
     public required Guid DestinationId { get; init; }
 

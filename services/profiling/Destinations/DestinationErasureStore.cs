@@ -1,5 +1,4 @@
 using Ecom.Profiling.Destinations.Sync;
-using Ecom.Profiling.Destinations.Tools;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;

@@ -1,5 +1,4 @@
 using Ecom.Profiling.Destinations.Sync;
-using Ecom.Profiling.Destinations.Tools;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -109,7 +109,8 @@ internal sealed class SyncEndpoints(
             : ApiErrors.Conflict(Taken);
     }
 
-    private async Task<Results<Ok<Audiences.Page<string>>, ValidationProblem, ProblemHttpResult>> GetUnmatchedCustomers(
+    private async Task<Results<Ok<Api.Profiling.Page<string>>, ValidationProblem, ProblemHttpResult>>
+        GetUnmatchedCustomers(
         Guid id, Guid syncId, [AsParameters] Paging paging, CancellationToken cancellation, int limit = 100)
     {
         if (AudienceEndpoints.ValidateLimit(limit) is { } problem)
@@ -123,7 +124,7 @@ internal sealed class SyncEndpoints(
         }
 
         var found = await status.ReadUnmatchedAsync(syncId, paging.Cursor ?? "", limit, cancellation);
-        return TypedResults.Ok(new Audiences.Page<string>(found, paging.LinkNext(found, limit, one => one)));
+        return TypedResults.Ok(new Api.Profiling.Page<string>(found, paging.LinkNext(found, limit, one => one)));
     }
 
     private async Task<Results<Accepted<DeletionResponse>, ProblemHttpResult>> DeleteSync(

@@ -30,7 +30,7 @@ internal sealed class LivePredictions(
                 predictor.Explain(past, nowMs),
                 scorings.Repeats.MeanValue,
                 amount => Currencies.Format(amount, shop.BaseCurrency));
-        return PredictionResponse.From(scored, curve, [.. reasons.Select(PredictionReason.From)]) with
+        return PredictionResponses.From(scored, curve, [.. reasons.Select(PredictionResponses.From)]) with
         {
             NetShare = Math.Round(await margins.ReadNetShareAsync(customerId, cancellation), 6),
         };

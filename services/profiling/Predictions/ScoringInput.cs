@@ -22,7 +22,7 @@ internal sealed record ScoringInput(string CustomerId, CustomerActivity Past, Pr
             return null;
         }
 
-        var scored = ScoredCustomer.From(CustomerId, Prospect is null ? version : null, Past, curve, now);
+        var scored = CustomerScores.From(CustomerId, Prospect is null ? version : null, Past, curve, now);
         var margin = MarginRate * scored.LifetimeValue is { } exact ? (long?)Math.Round(exact) : null;
         return (curve, scored with { LifetimeMargin = margin });
     }

@@ -74,13 +74,3 @@ internal sealed class ChangedCustomerStore(NpgsqlDataSource database)
         return await database.QuerySingleAsync<ProfileBacklog>(Sql, null, cancellation);
     }
 }
-
-/// <summary>The progress of profile updates.</summary>
-internal sealed record ProfileBacklog
-{
-    /// <summary>The number of profiles waiting for an update.</summary>
-    public required long Waiting { get; init; }
-
-    /// <summary>The number of known customers.</summary>
-    public required long Customers { get; init; }
-}

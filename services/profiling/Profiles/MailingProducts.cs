@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using Ecom.Shops.Tables;
 
@@ -37,13 +36,4 @@ internal sealed class MailingProducts(IHttpClientFactory clients)
     {
         public string? Format() => MailingProduct.Format(Amount, Currencies.MinorDigits(Currency) ?? 2);
     }
-}
-
-/// <summary>A product as a mail shows it. Its price is in major units, and its URL has the recommendation id.</summary>
-internal sealed record MailingProduct(
-    string ProductId, string? Name, string? Price, string? Url, string? ImageUrl, string RecommendationId)
-{
-    /// <summary>Writes a price that is given in minor units, such as "12.50" for 1250.</summary>
-    public static string? Format(long? price, int digits) =>
-        (price / (decimal)Math.Pow(10, digits))?.ToString($"F{digits}", CultureInfo.InvariantCulture);
 }

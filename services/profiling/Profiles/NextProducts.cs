@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Ecom.Profiling.Profiles;
 
 /// <summary>Gets the products to offer a customer next, from the recommendation service's e-mail placement.</summary>
@@ -46,19 +44,3 @@ internal sealed class NextProducts(IHttpClientFactory clients)
 
     private sealed record Response(string RecommendationId, IReadOnlyList<NextProduct> Items);
 }
-
-/// <summary>A product to offer to a customer.</summary>
-/// <param name="ProductId">The product id.</param>
-/// <param name="Name">The product name, or null if the catalogue has none.</param>
-/// <param name="Reason">The reason for offering the product.</param>
-internal sealed record NextProduct(string ProductId, string? Name, OfferReason Reason)
-{
-    /// <summary>The id to send back with clicks as recommendation_id. Absent in previews.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? RecommendationId { get; init; }
-}
-
-/// <summary>The reason for offering a product.</summary>
-/// <param name="Code">A machine-readable code, such as "because_you_bought".</param>
-/// <param name="Text">A readable explanation.</param>
-internal sealed record OfferReason(string Code, string Text);

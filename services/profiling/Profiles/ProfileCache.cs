@@ -1,6 +1,5 @@
 using Ecom.Hosting.Telemetry;
 using Ecom.OnlineState;
-using Ecom.Profiling.Predictions;
 using StackExchange.Redis;
 
 namespace Ecom.Profiling.Profiles;

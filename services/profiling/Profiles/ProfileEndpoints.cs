@@ -88,7 +88,7 @@ internal static class ProfileEndpoints
             CustomersWaiting = waiting,
             Segments =
             [
-                .. served.Model.Segments.Select(one => SegmentResponse.From(
+                .. served.Model.Segments.Select(one => SegmentResponses.From(
                     one.Name,
                     sizes.GetValueOrDefault(one.Name),
                     centres.GetValueOrDefault(one.Name) ?? [0, 0, 0])),
@@ -97,7 +97,7 @@ internal static class ProfileEndpoints
             [
                 .. from one in await clusters.ListAsync(cancellation)
                    let centre = new[] { one.TypicalRecencyDays, one.TypicalOrders, one.TypicalSpent }
-                   select SegmentResponse.From(one.Name, one.Customers, centre) with { Description = one.Description },
+                   select SegmentResponses.From(one.Name, one.Customers, centre) with { Description = one.Description },
             ],
         });
     }
@@ -128,41 +128,9 @@ internal static class ProfileEndpoints
     }
 }
 
-/// <summary>The segmentation currently in use.</summary>
-internal sealed record SegmentsResponse
+/// <summary>Describes a segment by its centre.</summary>
+internal static class SegmentResponses
 {
-    /// <summary>The version of the model.</summary>
-    public required int ModelVersion { get; init; }
-
-    /// <summary>The number of customers who are waiting for a segment to be assigned.</summary>
-    public required long CustomersWaiting { get; init; }
-
-    public required IReadOnlyList<SegmentResponse> Segments { get; init; }
-
-    /// <summary>The clusters. GET /v1/clusters also has their numbers and conditions.</summary>
-    public required IReadOnlyList<SegmentResponse> Clusters { get; init; }
-}
-
-/// <summary>A segment with its size and typical values, which are 0 if it is empty.</summary>
-internal sealed record SegmentResponse
-{
-    public required string Name { get; init; }
-
-    /// <summary>What its customers have in common.</summary>
-    public string? Description { get; init; }
-
-    /// <summary>The number of customers in the segment.</summary>
-    public required long Customers { get; init; }
-
-    /// <summary>The days since the last order, at the centre of the segment.</summary>
-    public required double TypicalRecencyDays { get; init; }
-
-    /// <summary>The number of orders, at the centre of the segment.</summary>
-    public required double TypicalOrders { get; init; }
-
-    /// <summary>The typical spend, in minor units of the base currency.</summary>
-    public required double TypicalSpent { get; init; }
-
     public static SegmentResponse From(string name, long customers, double[] centre) => new()
     {
         Name = name,

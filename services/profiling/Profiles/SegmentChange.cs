@@ -15,7 +15,7 @@ internal static class SegmentChange
     /// </summary>
     public static CustomerProfile Assign(CustomerProfile profile, ServedSegments? segments, DateTimeOffset now)
     {
-        if (profile.HasOptedOut || profile.IsKnownFraud || profile.ToRfm() is not { } rfm)
+        if (profile.HasOptedOut || profile.IsKnownFraud || profile.RecencyDays is not { } days)
         {
             return profile with { Segment = null, SegmentVersion = null, SegmentSince = null };
         }
@@ -25,6 +25,7 @@ internal static class SegmentChange
             return profile;
         }
 
+        var rfm = new RfmValues(0, days, profile.Orders, profile.Kept) { AgeDays = profile.AgeDays };
         var signals = new SegmentSignals(
             (now - profile.LastSeenAt)?.TotalDays,
             profile.Predictions?.BuysWithin90Days,

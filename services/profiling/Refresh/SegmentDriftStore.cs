@@ -1,4 +1,3 @@
-using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Profiles;
 using Ecom.Profiling.Segments;
 using Ecom.Storage.Postgres;

@@ -87,12 +87,3 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
         public required long Spent { get; init; }
     }
 }
-
-/// <summary>A group of customers with the same attribute values.</summary>
-/// <param name="Group">The group's attribute values by name. A value is null if it is unknown.</param>
-/// <param name="Customers">The number of customers.</param>
-/// <param name="Buyers">The number of customers who ordered.</param>
-/// <param name="Orders">The number of orders.</param>
-/// <param name="Spent">The total spend after refunds, in minor units of the base currency.</param>
-internal sealed record CustomerGroup(
-    IReadOnlyDictionary<string, string?> Group, int Customers, int Buyers, long Orders, long Spent);

@@ -91,14 +91,3 @@ internal static class MovementReport
                 : null;
     }
 }
-
-/// <summary>
-/// The number of customers who were in one segment at the start of a period and in another, or the same, at its end.
-/// </summary>
-/// <param name="Start">The start of the period.</param>
-/// <param name="End">The end of the period.</param>
-/// <param name="From">The segment at the start, or null for customers who had not ordered yet.</param>
-/// <param name="To">The segment at the end.</param>
-/// <param name="Customers">The number of customers.</param>
-internal sealed record SegmentMovement(
-    DateTimeOffset Start, DateTimeOffset End, string? From, string To, int Customers);

@@ -101,7 +101,7 @@ internal static class ReportEndpoints
 
         var rows = await reports.ReadSecondOrdersAsync(days, minCustomers.Value, cancellation);
         var all = rows.Single(row => row.ProductId is null);
-        var products = SecondOrder.Compare(all, [.. rows.Where(row => row.ProductId is not null)]);
+        var products = SecondOrders.Compare(all, [.. rows.Where(row => row.ProductId is not null)]);
         return format == CsvFile.Json
             ? TypedResults.Ok(new SecondOrdersResponse(all.Buyers, all.Again, products))
             : CsvFile.Create(
@@ -119,9 +119,3 @@ internal static class ReportEndpoints
     public static ValidationProblem Invalid(string problem) =>
         TypedResults.ValidationProblem(new Dictionary<string, string[]> { ["query"] = [problem] });
 }
-
-/// <summary>The report on which products in a first order lead to a second order.</summary>
-/// <param name="Customers">The number of customers whose first order is old enough to be included.</param>
-/// <param name="Again">The number of those customers who ordered again within the period.</param>
-/// <param name="Products">The products of first orders, highest repeat rate first.</param>
-internal sealed record SecondOrdersResponse(int Customers, int Again, IReadOnlyList<SecondOrder> Products);

@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Segmentation;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -109,7 +110,7 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
     }
 
     /// <summary>Returns the value of each segment. Customers without a segment are listed under null.</summary>
-    public Task<IReadOnlyList<SegmentValue>> ReadSegmentsAsync(CancellationToken cancellation)
+    public async Task<IReadOnlyList<SegmentValue>> ReadSegmentsAsync(CancellationToken cancellation)
     {
         const string Sql = $"""
             with own as (
@@ -133,7 +134,8 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
             order by 4 desc, 1
             """;
 
-        return ReadAsync<SegmentValue>(Sql, new { now = clock.GetUtcNow() }, cancellation);
+        var segments = await ReadAsync<SegmentValue>(Sql, new { now = clock.GetUtcNow() }, cancellation);
+        return [.. segments.Select(one => one with { Description = SegmentNames.Describe(one.Segment) })];
     }
 
     /// <summary>
@@ -184,39 +186,6 @@ internal sealed class ReportStore(NpgsqlDataSource database, Shop shop, TimeProv
     {
         return await database.QueryAsync<T>(sql, values, cancellation, timeoutSeconds: TimeoutSeconds);
     }
-}
-
-/// <summary>The activity of one cohort in one period.</summary>
-/// <param name="Cohort">The first day of the period in which the cohort's customers first ordered.</param>
-/// <param name="After">The number of periods since then. The first period is 0.</param>
-/// <param name="Customers">The number of customers who ordered in the period.</param>
-/// <param name="Orders">The number of their orders in the period.</param>
-/// <param name="Spent">The total of these orders after refunds, in minor units of the base currency.</param>
-internal sealed record CohortPeriod(DateOnly Cohort, int After, int Customers, int Orders, long Spent);
-
-/// <summary>The customers who ordered in one month.</summary>
-/// <param name="Month">The first day of the month.</param>
-/// <param name="New">The number of customers who placed their first order.</param>
-/// <param name="Returning">The number of customers who had also ordered in an earlier month.</param>
-internal sealed record MonthlyBuyers(DateOnly Month, int New, int Returning);
-
-/// <summary>The customers in one recency and frequency range.</summary>
-/// <param name="Recency">The row index. Row 0 has the most recent customers.</param>
-/// <param name="Frequency">The column index. Column 0 has the customers with a single order.</param>
-/// <param name="Customers">The number of customers.</param>
-/// <param name="Spent">The total spend after refunds, in minor units of the base currency.</param>
-internal sealed record GridCell(int Recency, int Frequency, int Customers, long Spent);
-
-/// <summary>The value of a segment. Amounts are in minor units of the base currency.</summary>
-/// <param name="Segment">The segment name, or null for customers without a segment.</param>
-/// <param name="Customers">The number of customers who ordered.</param>
-/// <param name="Orders">The number of orders.</param>
-/// <param name="Spent">The total spend after refunds, in minor units.</param>
-/// <param name="Spent90Days">The spend on orders of the last 90 days after refunds, in minor units.</param>
-internal sealed record SegmentValue(string? Segment, int Customers, int Orders, long Spent, long Spent90Days)
-{
-    /// <summary>What the segment's customers have in common.</summary>
-    public string? Description => Algorithms.Segmentation.SegmentNames.Describe(Segment);
 }
 
 /// <summary>The counts for first orders that contain a product.</summary>

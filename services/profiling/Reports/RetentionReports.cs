@@ -108,10 +108,3 @@ internal static class RetentionReports
 
     private static ContentHttpResult SvgResult(string svg) => TypedResults.Text(svg, "image/svg+xml");
 }
-
-/// <summary>Customer counts by recency and frequency.</summary>
-/// <param name="Recencies">The row labels: ranges of days since the last order.</param>
-/// <param name="Frequencies">The column labels: ranges of the number of orders.</param>
-/// <param name="Cells">The cells that have customers.</param>
-internal sealed record GridResponse(
-    IReadOnlyList<string> Recencies, IReadOnlyList<string> Frequencies, IReadOnlyList<GridCell> Cells);

@@ -42,8 +42,9 @@ internal sealed record MinedRule
 
         var centre = Baskets + (Z * Z / 2);
         var margin = Z * Math.Sqrt((Baskets * (1 - Confidence)) + (Z * Z / 4));
+        var wilsonLowerBound = (centre - margin) / (AntecedentBaskets + (Z * Z));
         var usualShare = Confidence / Lift;
-        return ((centre - margin) / (AntecedentBaskets + (Z * Z))) - usualShare;
+        return wilsonLowerBound - usualShare;
     }
 }
 

@@ -61,7 +61,7 @@ internal static class RuleEndpoints
 
         var served = current.Served;
         var rules = paging.Page([.. query.Select(served, paging.Offset)], query.Limit);
-        return TypedResults.Ok(rules.Select(rule => RuleResponse.Create(rule, served)));
+        return TypedResults.Ok(rules.Select(rule => RuleResponses.Create(rule, served)));
     }
 
     private static Results<Ok<IEnumerable<RuleResponse>>, ValidationProblem> CompleteBasket(
@@ -74,7 +74,7 @@ internal static class RuleEndpoints
             return Invalid($"products: 1 to {MaxLimit} ids, comma separated; count 1 to {MaxLimit}.");
         }
 
-        return TypedResults.Ok(served.Complete(basket, count).Select(rule => RuleResponse.Create(rule, served)));
+        return TypedResults.Ok(served.Complete(basket, count).Select(rule => RuleResponses.Create(rule, served)));
     }
 
     private static async Task<Ok<IReadOnlyList<RuleRun>>> GetRuleRuns(
@@ -88,55 +88,9 @@ internal static class RuleEndpoints
         TypedResults.ValidationProblem(new Dictionary<string, string[]> { ["query"] = [text] });
 }
 
-/// <summary>An association rule with the names of its products or categories.</summary>
-internal sealed record RuleResponse
+/// <summary>Presents a mined rule with its names and its audience.</summary>
+internal static class RuleResponses
 {
-    /// <summary>The antecedent: product or group ids, or a category path such as "Home / Lights".</summary>
-    public required IReadOnlyList<string> From { get; init; }
-
-    public required IReadOnlyList<string> FromNames { get; init; }
-
-    /// <summary>The consequent: a product or group id, or a category path.</summary>
-    public required string To { get; init; }
-
-    public required string ToName { get; init; }
-
-    /// <summary>The share of all baskets, or of the segment's baskets, that contain both sides.</summary>
-    public required double Support { get; init; }
-
-    /// <summary>The share of the baskets with the antecedent that also contain the consequent.</summary>
-    public required double Confidence { get; init; }
-
-    /// <summary>How many times more often both sides occur together than expected by chance.</summary>
-    public required double Lift { get; init; }
-
-    /// <summary>The number of baskets that contain both sides.</summary>
-    public required int Baskets { get; init; }
-
-    /// <summary>The number of baskets that contain the antecedent.</summary>
-    public required int FromBaskets { get; init; }
-
-    /// <summary>
-    /// How many times more often the rule would be wrong if its sides were independent. Null for a rule that was never
-    /// wrong.
-    /// </summary>
-    public double? Conviction { get; init; }
-
-    /// <summary>The p-value, corrected for the number of rules tested. Null if the rule was not tested.</summary>
-    public double? PValue { get; init; }
-
-    /// <summary>
-    /// How the rule was found. exact: item sets in many baskets; pair: two products in a few baskets; customers: bought
-    /// by the same customers at any time; later: bought within 30 days of an order. The counts refer to baskets,
-    /// customers or orders accordingly.
-    /// </summary>
-    public required string Source { get; init; }
-
-    /// <summary>
-    /// The condition for an audience of the customers who kept the antecedent and never bought the consequent.
-    /// </summary>
-    public required string Condition { get; init; }
-
     public static RuleResponse Create(MinedRule rule, ServedRules served) => new()
     {
         From = rule.Antecedent,

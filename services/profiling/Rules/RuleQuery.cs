@@ -61,11 +61,12 @@ internal sealed record RuleQuery(
     public IEnumerable<MinedRule> Select(ServedRules served, int offset)
     {
         var item = Between == RuleItems.Groups && Product is not null ? served.GetGroup(Product) : Product;
-        var rules = served.List(Between, Segment).Where(rule => rule.Source == Source
-            && rule.Lift >= MinLift
-            && (MaxPValue is null || rule.PValue <= MaxPValue)
-            && rule.Confidence >= MinConfidence
-            && (item is null || rule.Consequent == item || rule.Antecedent.Contains(item)));
+        bool IsStrong(MinedRule rule) => rule.Lift >= MinLift && rule.Confidence >= MinConfidence;
+        bool IsSignificant(MinedRule rule) => MaxPValue is null || rule.PValue <= MaxPValue;
+        bool HasItem(MinedRule rule) => item is null || rule.Consequent == item || rule.Antecedent.Contains(item);
+
+        var rules = served.List(Between, Segment)
+            .Where(rule => rule.Source == Source && IsStrong(rule) && IsSignificant(rule) && HasItem(rule));
         rules = Category is null ? rules : served.InCategory(rules, CategoryPath.CleanFilter(Category.Trim()));
         var sorted = Sort switch
         {

@@ -53,9 +53,9 @@ internal sealed record Breakage(DateTime Start, int Faulty, int Rows, double Bef
         var (now, before) = (GetShares(rows.Take(length)), GetShares(rows.Skip(length)));
         var (pooled, usual) = (now.Concat(before).Average(), before.Average());
         var error = Math.Sqrt(pooled * (1 - pooled) * ((1.0 / now.Length) + (1.0 / before.Length)));
-        if (now.Count(share => share > 0) < minVisitors
-            || now.Average() < Math.Max(Raise(usual, minLoss), usual + (MinStandardErrors * error))
-            || GetShares(newest.Take(length)).Average() < Raise(usual, minLoss / 2))
+        var affectsTooFew = now.Count(share => share > 0) < minVisitors;
+        var isSmallRise = now.Average() < Math.Max(Raise(usual, minLoss), usual + (MinStandardErrors * error));
+        if (affectsTooFew || isSmallRise || GetShares(newest.Take(length)).Average() < Raise(usual, minLoss / 2))
         {
             return null;
         }

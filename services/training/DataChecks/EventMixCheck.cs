@@ -1,5 +1,4 @@
 using Ecom.Training.Data;
-using Ecom.Training.Tasks;
 
 namespace Ecom.Training.DataChecks;
 

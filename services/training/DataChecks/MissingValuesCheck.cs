@@ -1,5 +1,3 @@
-using Ecom.Training.Tasks;
-
 namespace Ecom.Training.DataChecks;
 
 /// <summary>Fails if a field has recently lost nearly all of its values.</summary>

@@ -42,8 +42,10 @@ internal static class VisitLoss
 
             // Pauses that recur are normal, such as weekends or orders that have only a date.
             var pause = ownBefore.Zip(ownBefore.Skip(1), (one, next) => next - one).OrderDescending().ElementAt(1);
-            if (expected >= MinVisits && seen <= MaxRemainingShare * expected && CountHours(otherAfter) >= minHours
-                && (other[^1] - cut).TotalHours > Math.Max(1, 1.5 * pause.TotalHours))
+            var hasCollapsed = expected >= MinVisits && seen <= MaxRemainingShare * expected;
+            var outlastsPauses = other is [.., var last]
+                && (last - cut).TotalHours > Math.Max(1, 1.5 * pause.TotalHours);
+            if (hasCollapsed && outlastsPauses && CountHours(otherAfter) >= minHours)
             {
                 return Invariant($"Since {cut:yyyy-MM-dd HH:mm} UTC, {seen:N0} visits had {what}, ")
                     + Invariant($"but about {expected:N0} were expected.");

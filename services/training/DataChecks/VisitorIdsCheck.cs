@@ -1,5 +1,3 @@
-using Ecom.Training.Tasks;
-
 namespace Ecom.Training.DataChecks;
 
 /// <summary>Fails if views go on, but hardly any visitor has more than one in a day.</summary>

@@ -1,4 +1,3 @@
-using Ecom.Training.Tasks;
 using static System.FormattableString;
 
 namespace Ecom.Training.DataChecks;

@@ -106,7 +106,8 @@ internal static class DriftStatistics
             var to = (bin.Now + 0.5) / (n + (0.5 * bins.Count));
             return (to - from) * Math.Log(to / from);
         });
-        var chance = ((1 / m) + (1 / n)) * ChiSquared.InvCDF(Math.Max(1, bins.Count - 1), 1 - level);
+        var degreesOfFreedom = Math.Max(1, bins.Count - 1);
+        var chance = ((1 / m) + (1 / n)) * ChiSquared.InvCDF(degreesOfFreedom, 1 - level);
         return new FeatureDrift(feature.Name, index, chance + minDrift, feature.Change);
     }
 
@@ -117,7 +118,8 @@ internal static class DriftStatistics
         var left = counts.Sum(bin => bin.Total);
         foreach (var next in counts)
         {
-            if (bins.Count == 0 || (bins[^1].Total >= minSize && left >= Math.Min(minSize / 2, MinVisitors)))
+            var restFillsBin = left >= Math.Min(minSize / 2, MinVisitors);
+            if (bins.Count == 0 || (bins[^1].Total >= minSize && restFillsBin))
             {
                 bins.Add(default);
             }

@@ -1,4 +1,3 @@
-using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -162,31 +161,4 @@ internal sealed record ChampionResponse
         EventWeights = TunedConfig.Read(row.Settled)?.EventWeights,
         TrainedAt = row.TrainedAt,
     };
-}
-
-/// <summary>A request to promote a version.</summary>
-/// <example>{"version": 3, "reason": "It won the experiment."}</example>
-internal sealed record PromoteRequest
-{
-    /// <summary>The version to promote.</summary>
-    public required int Version { get; init; }
-
-    /// <summary>Whether all visitors get a recommendation model at once, without a gradual rollout.</summary>
-    public bool Immediate { get; init; }
-
-    /// <summary>The reason, which is stored in the audit trail.</summary>
-    [Required]
-    public string? Reason { get; init; }
-}
-
-/// <summary>A request to roll back to an earlier champion.</summary>
-/// <example>{"reason": "The click rate fell after the last promotion."}</example>
-internal sealed record RollBackRequest
-{
-    /// <summary>The reason, which is stored in the audit trail.</summary>
-    [Required]
-    public string? Reason { get; init; }
-
-    /// <summary>A version that was champion before, or null for the previous champion.</summary>
-    public int? ToVersion { get; init; }
 }

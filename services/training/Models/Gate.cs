@@ -1,6 +1,5 @@
 using System.Globalization;
 using Ecom.Algorithms.Evaluation;
-using Ecom.Recommendation.Replay;
 
 namespace Ecom.Training.Models;
 
@@ -130,12 +129,14 @@ internal static class Gate
 
         if (one.SameConfig)
         {
-            var isHarder = one.HasDrifted
-                && one.Baselines.Values.Max(value => (double?)value) < one.BaselineOriginal * (1 - one.Tolerance);
-            var chance = double.Hypot(one.Margin, one.OriginalMargin * (1 - one.Tolerance));
-            return !isHarder && one.ChampionOriginal is { } then && one.Challenger + chance < then * (1 - one.Tolerance)
+            var requiredShare = 1 - one.Tolerance;
+            var bestBaseline = one.Baselines.Values.Max(value => (double?)value);
+            var isHarder = one.HasDrifted && bestBaseline < one.BaselineOriginal * requiredShare;
+            var chance = double.Hypot(one.Margin, one.OriginalMargin * requiredShare);
+            var hasFallen = one.Challenger + chance < one.ChampionOriginal * requiredShare;
+            return hasFallen && !isHarder
                 ? new(false, Text($"The recipe of champion {version} does much worse on newer data: ")
-                    + Text($"{one.Metric} {one.Challenger:F4} where it had {then:F4}. ")
+                    + Text($"{one.Metric} {one.Challenger:F4} where it had {one.ChampionOriginal:F4}. ")
                     + "Look at the data, or promote by hand.")
                 : new(true, Text(
                     $"The recipe of champion {version} on newer data; {one.Metric} {one.Challenger:F4}."));
@@ -143,7 +144,8 @@ internal static class Gate
 
         var gain = one.Challenger - champion;
         var isSignificant = one.Gain is not { Low: <= 0 };
-        return gain > 0 && gain >= one.MinimumGain && isSignificant && !one.HasTooFewVisitors
+        var isLargeEnough = gain > 0 && gain >= one.MinimumGain;
+        return isLargeEnough && isSignificant && !one.HasTooFewVisitors
             ? new(true, Text(
                 $"{one.Metric} {one.Challenger:F4} beats champion {version} with {champion:F4}; {BestBaseline(one)}."))
             : new(false, Text(

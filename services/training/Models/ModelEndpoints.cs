@@ -66,7 +66,7 @@ internal static class ModelEndpoints
             Challenger = model.Challenger,
             StoppedRunId = model.StoppedRunId,
             Promotions = await registry.ListPromotionsAsync(name, cancellation),
-            Outcomes = [.. outcomes.Select(OutcomesResponse.Create)],
+            Outcomes = [.. outcomes.Select(ModelResponses.Create)],
         });
     }
 
@@ -79,13 +79,13 @@ internal static class ModelEndpoints
         }
 
         var versions = await registry.ListVersionsAsync(name, cancellation);
-        return TypedResults.Ok(versions.Select(VersionResponse.From));
+        return TypedResults.Ok(versions.Select(ModelResponses.From));
     }
 
     private static async Task<Results<Ok<VersionResponse>, ProblemHttpResult>> GetVersionAsync(
         string name, int version, ModelStore registry, CancellationToken cancellation) =>
         await registry.FindAsync(name, version, cancellation) is { } row
-            ? TypedResults.Ok(VersionResponse.From(row))
+            ? TypedResults.Ok(ModelResponses.From(row))
             : UnknownVersion(name, version);
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> DownloadAsync(

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Models;
 
@@ -57,45 +56,6 @@ internal sealed record VersionRow
     public required string[] Aliases { get; init; }
 
     public DataSet ReadDataSet() => JsonSerializer.Deserialize<DataSet>(DataSet, JsonSerializerOptions.Web)!;
-}
-
-/// <summary>A row of <c>promotions</c>.</summary>
-internal sealed record PromotionRow
-{
-    public required string Model { get; init; }
-
-    /// <summary>The version that was promoted.</summary>
-    public required int Version { get; init; }
-
-    /// <summary>The version that it replaced. Null if there was none.</summary>
-    public int? PreviousVersion { get; init; }
-
-    public required string Kind { get; init; }
-
-    public required string PromotedBy { get; init; }
-
-    public required string Reason { get; init; }
-
-    public required DateTimeOffset PromotedAt { get; init; }
-}
-
-/// <summary>A summary of a model with its champion and challenger.</summary>
-internal sealed record ModelRow
-{
-    /// <summary>The model's name.</summary>
-    public required string Name { get; init; }
-
-    /// <summary>The highest version number.</summary>
-    public required int LastVersion { get; init; }
-
-    /// <summary>The version in service. Null if there is none.</summary>
-    public int? Champion { get; init; }
-
-    /// <summary>The version that is being compared with the champion. Null if there is none.</summary>
-    public int? Challenger { get; init; }
-
-    /// <summary>The last run that a data check stopped. Null if there is none, or a later run has succeeded.</summary>
-    public Guid? StoppedRunId { get; init; }
 }
 
 /// <summary>The result of a request to change the champion.</summary>

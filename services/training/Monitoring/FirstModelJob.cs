@@ -45,8 +45,9 @@ internal sealed partial class FirstModelJob(
         // While the past is growing, a history is being imported, and the import will start its own runs.
         var isImporting = counts.BeforeCheck > _checkedRows * (1 + MaxLateShare);
         var isEnough = counts.Rows >= _defaults.MinimumInteractions && counts.Visitors >= MinVisitors;
-        var isDue = counts.Rows >= 2L * counts.BeforeRun
-            || (counts.Rows > counts.BeforeRun && now - triedAt >= TimeSpan.FromDays(1));
+        var hasDoubled = counts.Rows >= 2L * counts.BeforeRun;
+        var isDailyRetry = counts.Rows > counts.BeforeRun && now - triedAt >= TimeSpan.FromDays(1);
+        var isDue = hasDoubled || isDailyRetry;
         (_checkedAt, _checkedRows) = (now, counts.Rows);
         if (isEnough && isDue && !isImporting)
         {

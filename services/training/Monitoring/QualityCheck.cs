@@ -44,11 +44,12 @@ internal static class QualityCheck
 
                 // An error varies by about its own size. A value from 0 to 1 varies at most as a proportion does.
                 var single = usual.Mean * (isError || usual.Mean is < 0 or > 1 ? usual.Mean : 1 - usual.Mean);
-                var variance = Math.Max(usual.Variance, DesignEffect * single / size)
-                    * (1 + ((double)sampleSize / usual.SampleSize));
+                var ownVariance = Math.Max(usual.Variance, DesignEffect * single / size);
+                var variance = ownVariance * (1 + ((double)sampleSize / usual.SampleSize));
                 var errors = Normal.InvCDF(0, 1, 1 - (DriftStatistics.FalseAlarmRate / metrics.Length));
-                limit = usual.Mean
-                    + (worse * Math.Max(options.QualityTolerance * Math.Abs(usual.Mean), errors * Math.Sqrt(variance)));
+                var tolerated = options.QualityTolerance * Math.Abs(usual.Mean);
+                var chance = errors * Math.Sqrt(variance);
+                limit = usual.Mean + (worse * Math.Max(tolerated, chance));
             }
 
             if (worse * (value - limit) > 0)

@@ -1,8 +1,6 @@
-using System.ComponentModel.DataAnnotations;
 using System.Diagnostics;
 using System.Globalization;
 using System.Security.Claims;
-using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -85,7 +83,7 @@ internal static class RunEndpoints
             TraceParent = Activity.Current?.Id,
         };
         var isNew = await runs.QueueAsync(run, cancellation);
-        var response = RunResponse.From((await runs.FindAsync(run.RunId, cancellation))!);
+        var response = RunResponses.From((await runs.FindAsync(run.RunId, cancellation))!);
         return isNew ? TypedResults.Accepted($"/v1/runs/{run.RunId}", response) : TypedResults.Ok(response);
     }
 
@@ -128,14 +126,14 @@ internal static class RunEndpoints
 
         return TypedResults.Ok(new RunPage
         {
-            Runs = [.. rows.Select(RunResponse.From)],
+            Runs = [.. rows.Select(RunResponses.From)],
             Next = paging.LinkNext(rows, limit, row => sort is null ? row.Position : position + limit),
         });
     }
 
     private static async Task<Results<Ok<RunResponse>, ProblemHttpResult>> GetAsync(
         Guid id, RunStore runs, CancellationToken cancellation) =>
-        await runs.FindAsync(id, cancellation) is { } run ? TypedResults.Ok(RunResponse.From(run)) : Unknown(id);
+        await runs.FindAsync(id, cancellation) is { } run ? TypedResults.Ok(RunResponses.From(run)) : Unknown(id);
 
     private static async Task<Results<Ok<RunResponse>, ProblemHttpResult>> CancelAsync(
         Guid id, RunStore runs, CancellationToken cancellation)
@@ -146,7 +144,7 @@ internal static class RunEndpoints
         }
 
         return run.CancelRequested
-            ? TypedResults.Ok(RunResponse.From(run))
+            ? TypedResults.Ok(RunResponses.From(run))
             : TypedResults.Problem(
                 title: "The run has ended",
                 detail: $"It is {run.State}; there is nothing to cancel.",
@@ -160,25 +158,4 @@ internal static class RunEndpoints
         title: "No such run",
         detail: $"There is no run {id}. GET /v1/runs lists them.",
         statusCode: StatusCodes.Status404NotFound);
-}
-
-/// <summary>A request to start a training run.</summary>
-/// <example>{"trainer": "als", "options": {"factors": 128}, "reason": "Try more factors."}</example>
-internal sealed record StartRunRequest
-{
-    /// <summary>Name of the trainer.</summary>
-    [Required]
-    public string? Trainer { get; init; }
-
-    /// <summary>Options that differ from the trainer's defaults.</summary>
-    public JsonElement? Options { get; init; }
-
-    /// <summary>The reason for the run. The default is "manual".</summary>
-    public string? Reason { get; init; }
-
-    /// <summary>Whether to train even if a data check fails. It needs a reason.</summary>
-    public bool IgnoreDataChecks { get; init; }
-
-    /// <summary>An optional ID for the run, which makes the request idempotent.</summary>
-    public Guid? RunId { get; init; }
 }

@@ -1,5 +1,3 @@
-using Ecom.Training.Tasks;
-
 namespace Ecom.Training.Runs;
 
 /// <summary>A run that is to be queued.</summary>
@@ -35,7 +33,7 @@ internal sealed record NewRun
 /// <param name="Stage">The current stage.</param>
 /// <param name="Predictions">The predicted time and memory of its fits, or null until they are known.</param>
 internal sealed record RunProgress(
-    double Share, string Stage, IReadOnlyList<Training.Tasks.PredictedFit>? Predictions = null)
+    double Share, string Stage, IReadOnlyList<PredictedFit>? Predictions = null)
 {
     public IReadOnlyList<DataCheckResult>? DataChecks { get; init; }
 }
@@ -49,7 +47,7 @@ internal sealed record RunEnd(string State, string Log)
 
     public bool IsStoppedByChecks { get; init; }
 
-    public Training.Tasks.DataSet? DataSet { get; init; }
+    public DataSet? DataSet { get; init; }
 }
 
 /// <summary>The states of a run.</summary>

@@ -4,21 +4,6 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Training.Tasks;
 
-/// <summary>The time and memory that a fit is predicted to need.</summary>
-internal sealed record PredictedFit
-{
-    /// <summary>The name of the method or trainer.</summary>
-    public required string Model { get; init; }
-
-    /// <summary>
-    /// The CPU time in seconds on this machine, summed over all cores. A fit that stops early needs less.
-    /// </summary>
-    public required double Seconds { get; init; }
-
-    /// <summary>The peak memory in MiB, in addition to the data.</summary>
-    public required long Megabytes { get; init; }
-}
-
 /// <summary>The predicted time and memory of a run's fits.</summary>
 /// <param name="predictions">The models.</param>
 /// <param name="dataBytes">The memory that the data uses.</param>

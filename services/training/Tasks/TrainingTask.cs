@@ -2,7 +2,6 @@ using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
-using Ecom.Recommendation.Replay;
 
 namespace Ecom.Training.Tasks;
 
@@ -116,26 +115,4 @@ internal sealed record TrainingResult
 
     /// <summary>The settings that the search selected, or null if there was no search.</summary>
     public TunedConfig? Settled { get; init; }
-}
-
-/// <summary>The data that a run used.</summary>
-internal sealed record DataSet
-{
-    /// <summary>Path it was read from.</summary>
-    public required string Source { get; init; }
-
-    /// <summary>The number of rows.</summary>
-    public required long Rows { get; init; }
-
-    /// <summary>The SHA-256 of the rows in canonical order. Identical data has the same checksum.</summary>
-    public required string Checksum { get; init; }
-
-    /// <summary>Time of the first row.</summary>
-    public required DateTimeOffset From { get; init; }
-
-    /// <summary>Time of the last row.</summary>
-    public required DateTimeOffset To { get; init; }
-
-    /// <summary>The start of the test set, or null if the split is not by time.</summary>
-    public DateTimeOffset? Cut { get; init; }
 }

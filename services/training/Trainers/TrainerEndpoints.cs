@@ -23,23 +23,3 @@ internal static class TrainerEndpoints
         DefaultOptions = JsonSerializer.Deserialize<JsonElement>(trainer.ReadOptions(null).ToJson()),
     });
 }
-
-/// <summary>A trainer with its model, primary metric, baselines and default options.</summary>
-internal sealed record TrainerResponse
-{
-    public required string Name { get; init; }
-
-    /// <summary>The name of the model that it produces.</summary>
-    public required string Model { get; init; }
-
-    /// <summary>The metric by which versions are compared.</summary>
-    public required string Metric { get; init; }
-
-    public required string Source { get; init; }
-
-    /// <summary>The simple methods that it is compared with.</summary>
-    public required IReadOnlyList<string> Baselines { get; init; }
-
-    /// <summary>The options that apply unless a run overrides them.</summary>
-    public required JsonElement DefaultOptions { get; init; }
-}

@@ -5,7 +5,7 @@ namespace Ecom.Recommendation.Replay;
 
 /// <summary>A request that a storefront would have made, with what the visitor then did.</summary>
 /// <param name="Placement">The requested placement.</param>
-/// <param name="Task">See <see cref="ReplayRow.Task"/>.</param>
+/// <param name="Task">See <see cref="Api.Training.ReplayRow.Task"/>.</param>
 /// <param name="Step">The moment of the request.</param>
 /// <param name="History">The visitor's events that the service knows.</param>
 /// <param name="Anchors">The product on the page, or those in the cart.</param>

@@ -1,3 +1,5 @@
+using Ecom.Api.Training;
+
 namespace Ecom.Recommendation.Replay;
 
 /// <summary>Scores the lists of a replay.</summary>

@@ -57,11 +57,12 @@ public sealed class AudienceTests(DemoShop shop)
     [Fact]
     public async Task A_marketer_turns_products_that_sell_together_into_an_audience()
     {
-        await using var tab = await shop.OpenAsync(Roles.Marketer, "/customer-reports?between=categories");
+        const string Report = "/customer-reports?show=products&between=categories";
+        await using var tab = await shop.OpenAsync(Roles.Marketer, Report);
         var card = tab.Card("What sells together");
         await tab.FillAsync("Category", "<b>None", card);
         await tab.SeeAsync("No pair stands out", card);
-        await tab.GoToAsync("/customer-reports?between=categories");
+        await tab.GoToAsync(Report);
         await card.GetByLabel("Between").SelectOptionAsync("");
         await Expect(card.Locator("tbody a[href^='/products']").First).ToBeVisibleAsync();
         await tab.CheckLayoutAsync("sells-together");

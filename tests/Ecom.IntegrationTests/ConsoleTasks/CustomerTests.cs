@@ -21,7 +21,7 @@ public sealed class CustomerTests(DemoShop shop)
     {
         await using var tab = await shop.OpenAsync(Roles.Marketer, "/customer-reports");
         await tab.CheckLayoutAsync("customer-reports");
-        var cell = tab.Card("Retention").Locator("td:has(a[href*=orderedIn])").First;
+        var cell = tab.Card("Repeat orders").Locator("td:has(a[href*=orderedIn])").First;
         var count = (await cell.GetAttributeAsync("title"))!.Split(' ')[0];
 
         await cell.Locator("a").ClickAsync();
@@ -43,9 +43,13 @@ public sealed class CustomerTests(DemoShop shop)
     [Fact]
     public async Task A_viewer_sees_the_reports_but_no_customer()
     {
-        await using var tab = await shop.OpenAsync(Roles.Viewer, "/customer-reports?period=week&by=age,gender");
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/customer-reports?period=week");
 
-        await tab.SeeAsync("Week 1", tab.Card("Retention"));
+        await tab.SeeAsync("Week 1", tab.Card("Repeat orders"));
+        await Expect(tab.Page.Locator("main :is(a[href^='/customers'], [role=alert])")).ToHaveCountAsync(0);
+
+        await tab.GoToAsync("/customer-reports?show=groups&by=age,gender");
+        await Expect(tab.Card("Demographics").Locator("tbody tr").First).ToBeVisibleAsync();
         await Expect(tab.Page.Locator("main :is(a[href^='/customers'], [role=alert])")).ToHaveCountAsync(0);
     }
 

@@ -7,7 +7,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;
 
-/// <summary>A data scientist's work on models, runs and features.</summary>
+/// <summary>A data scientist's work on models and runs.</summary>
 [Collection(nameof(DemoShop)), Lane(Lane.Recommendations)]
 public sealed class ModelPageTests(DemoShop shop)
 {
@@ -24,6 +24,7 @@ public sealed class ModelPageTests(DemoShop shop)
         await tab.CheckLayoutAsync("models");
         await tab.Button("Train a model").ClickAsync();
         await tab.Dialog.GetByLabel("Trainer").SelectOptionAsync("item-knn");
+        await tab.Dialog.GetByText("Change the default options").ClickAsync();
         await tab.FillAsync("Neighbours", "1", tab.Dialog);
         await tab.FillAsync("Seed", "1.5", tab.Dialog);
         await tab.Button("Start training", tab.Dialog).ClickAsync();
@@ -115,10 +116,10 @@ public sealed class ModelPageTests(DemoShop shop)
         await Eventually.ReadAsync(GetFraudChampionAsync, model => (int?)model!["drift"]?["payments"] > 0);
 
         await using var tab = await shop.OpenAsync(Roles.Scientist, "/features");
-        await Expect(tab.Row("Customer spend 30d")).ToContainTextAsync("£");
-        await Expect(tab.Card("Fraud model in use").Locator("dd")).ToHaveCountAsync(10);
-        await tab.CheckLayoutAsync("features");
+        await Expect(tab.Page.Locator("h1")).ToHaveTextAsync("Models");
         await tab.GoToAsync("/models/fraud");
+        await Expect(tab.Card("Fraud model in use").Locator("dd")).ToHaveCountAsync(10);
+        await tab.CheckLayoutAsync("fraud-model");
         await ConfirmAsync(tab, tab.Button("Resume the model"));
         await ConfirmAsync(tab, tab.Button("Suspend the model"));
 

@@ -185,14 +185,14 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await Eventually.ReadAsync(
             () => shop.As(Roles.Viewer).GetAsync("profiling", "/v1/clusters"),
             found => found["clusters"]!.AsArray().Count(one => (int)one!["customers"]! == Buyers / 6) == 6);
-        await using var tab = await shop.OpenAsync(Roles.Marketer, "/customer-reports");
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/customer-reports?show=products");
         var links = tab.Card("Clusters").Locator("tr:has-text('Teapot') a");
         await links.First.ClickAsync();
         await tab.SeeAsync("20 results");
         await tab.Page.Locator("tbody a").First.ClickAsync();
         await tab.SeeAsync("Teapot", tab.Card("Details"));
 
-        await tab.GoToAsync("/customer-reports");
+        await tab.GoToAsync("/customer-reports?show=products");
         await links.Last.ClickAsync();
         await tab.SeeAsync("20 match", tab.Card("Live size"));
         await tab.CheckLayoutAsync("cluster-audience");

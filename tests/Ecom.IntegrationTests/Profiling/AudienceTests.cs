@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Ecom.Api.Profiling;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Profiles;
 using Ecom.Profiling.Audiences;

@@ -42,7 +42,7 @@ public sealed class CampaignSimulationTests(Backends backends, ITestOutputHelper
     [Fact]
     public async Task At_most_one_in_twenty_reports_an_effect()
     {
-        var check = JsonSerializer.Serialize(SizeCheck.Compute(0, 0.1, 0.15, "request", 0.2));
+        var check = JsonSerializer.Serialize(SizeChecks.Compute(0, 0.1, 0.15, "request", 0.2));
         await using var database = new NpgsqlConnection(Database);
         await database.ExecuteAsync(Shop, new { start = Now.AddDays(-10), check });
         for (var left = 950; left >= 0; left -= 50)

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Ecom.Api.Profiling;
 using Ecom.Contracts.Customers;
-using Ecom.Profiling.Clusters;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;

@@ -1,4 +1,5 @@
 using Dapper;
+using Ecom.Api.Profiling;
 using Ecom.Profiling.Predictions;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

@@ -1,4 +1,4 @@
-using Ecom.Profiling.Predictions;
+using Ecom.Api.Profiling;
 using Ecom.Profiling.Profiles;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;

@@ -1,3 +1,4 @@
+using Ecom.Api.Profiling;
 using Ecom.Messaging;
 using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Profiles;

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Ecom.Api.Training;
 using Ecom.Contracts.Features;
 using Ecom.Contracts.Models;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Ecom.Training.Drift;
 using Ecom.Training.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
+using Ecom.Api.Training;
 using Ecom.Lab.Evaluate;
 using Ecom.Recommendation.Replay;
 using Ecom.Training.Data;

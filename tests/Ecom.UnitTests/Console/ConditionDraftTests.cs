@@ -1,6 +1,6 @@
 using Ecom.Console.Customers.Audiences;
 using Ecom.Console.Sales;
-using AudienceTemplate = Ecom.Profiling.Audiences.Templates.AudienceTemplate;
+using Ecom.Profiling.Audiences.Templates;
 
 namespace Ecom.UnitTests.Console;
 
@@ -39,7 +39,7 @@ public sealed class ConditionDraftTests
         var report = new SalesAudience(new(new(2026, 3, 1), new(2026, 3, 9)), ["device:mobile", "country:", "brand:A"]);
         string[] conditions =
         [
-            .. AudienceTemplate.List(new() { HasRecentOpens = true }).Select(template => template.Condition),
+            .. AudienceTemplates.List(new() { HasRecentOpens = true }).Select(template => template.Condition),
             .. Enumerable.Range(0, 5).Select(step => report.GetReached(step).Condition),
             .. Enumerable.Range(0, 4).Select(step => report.GetLeft(step).Condition),
             report.GetBuyers().Condition,

@@ -1,3 +1,4 @@
+using Ecom.Api.Profiling;
 using Ecom.Profiling.Audiences.Campaigns;
 using Xunit.Abstractions;
 using static Ecom.UnitTests.Profiling.SimulatedGroup;
@@ -9,7 +10,7 @@ public sealed class CampaignResultTests(ITestOutputHelper output)
 {
     [Fact]
     public void The_size_check_says_when_the_control_group_is_too_small_for_any_result() => Assert.Contains(
-        "Expect no result", SizeCheck.Compute(200, 0.1, 0.3, "request", 0.2).Summary, StringComparison.Ordinal);
+        "Expect no result", SizeChecks.Compute(200, 0.1, 0.3, "request", 0.2).Summary, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(100, 0.5, 0.2, 1)]
@@ -35,7 +36,7 @@ public sealed class CampaignResultTests(ITestOutputHelper output)
     public void An_audience_of_the_advised_size_shows_the_effect_and_its_intervals_contain_it(
         double share, double rate, double lift)
     {
-        var needed = (int)SizeCheck.Compute(0, share, rate, "request", lift).NeededCustomers;
+        var needed = (int)SizeChecks.Compute(0, share, rate, "request", lift).NeededCustomers;
         var results = Simulate(needed, share, rate, lift, spread: 1);
         var found = results.Count(one => one.Verdict == "gain");
         var covered = results.Count(one =>
@@ -45,7 +46,7 @@ public sealed class CampaignResultTests(ITestOutputHelper output)
         Assert.InRange(found, 775, 900);
         Assert.InRange(covered, 940, 1_000);
         Assert.InRange(Simulate(needed / 2, share, rate, lift, spread: 1).Count(one => one.Verdict == "gain"), 0, 650);
-        var check = SizeCheck.Compute(needed, share, rate, "request", lift);
+        var check = SizeChecks.Compute(needed, share, rate, "request", lift);
         Assert.True(check.IsLargeEnough);
         Assert.Equal(lift, check.MinDetectableLift!.Value, 0.002);
 
@@ -56,7 +57,7 @@ public sealed class CampaignResultTests(ITestOutputHelper output)
     [Fact]
     public void More_buyers_with_less_money_are_no_gain() => Assert.Equal(
         "mixed",
-        CampaignResult.Compute(new(1_000, 200, 200, 200), new(1_000, 100, 1_000, 10_000), Campaign.Finished).Verdict);
+        CampaignResults.Compute(new(1_000, 200, 200, 200), new(1_000, 100, 1_000, 10_000), Campaign.Finished).Verdict);
 
     [Fact]
     public void A_send_date_without_an_offset_is_the_time_of_the_shop()
@@ -75,7 +76,7 @@ public sealed class CampaignResultTests(ITestOutputHelper output)
         return [.. Enumerable.Range(0, 1_000).Select(_ =>
         {
             var control = (int)((size * share) + (Math.Sqrt(size * share * (1 - share)) * Normal(random)));
-            return CampaignResult.Compute(
+            return CampaignResults.Compute(
                 Draw(random, size - control, rate * (1 + lift), spread),
                 Draw(random, control, rate, spread),
                 Campaign.Finished);

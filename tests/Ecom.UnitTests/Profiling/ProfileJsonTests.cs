@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using Ecom.Api.Profiling;
 using Ecom.Contracts.Customers;
-using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Profiles;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Segmentation;
+using Ecom.Api.Profiling;
 using Ecom.Contracts.Profiles;
 using Ecom.Profiling.Profiles;
 using Ecom.Profiling.Segments;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
+using Ecom.Api.Training;
 using Ecom.Lab.Commands;
 using Ecom.Recommendation;
 using Ecom.Recommendation.Lists;

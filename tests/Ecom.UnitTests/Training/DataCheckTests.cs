@@ -1,3 +1,4 @@
+using Ecom.Api.Training;
 using Ecom.Recommendation.Products;
 using Ecom.Training.Data;
 using Ecom.Training.DataChecks;

@@ -1,3 +1,4 @@
+using Ecom.Api.Training;
 using Ecom.Simulator.Fashion;
 using Ecom.Training;
 using Ecom.Training.Data;

@@ -1,5 +1,5 @@
 using Ecom.Algorithms.Evaluation;
-using Ecom.Recommendation.Replay;
+using Ecom.Api.Training;
 using Ecom.Training.Models;
 using Ecom.Training.Trainers.Recommenders;
 

@@ -81,7 +81,7 @@ public sealed record Clause(ConditionField Field, string Operator, string? Value
         {
             _ when !HasValue => "",
             FieldKind.Money => $" {format.Money(Number * GetUnit(Field, format.GetDigits()))}",
-            FieldKind.Percent => $" {Value}%",
+            FieldKind.Percent => $" {Format.Exact(Number)}%",
             FieldKind.Audience => $" “{Value}”",
             _ => $" {Value}",
         };

@@ -1,5 +1,5 @@
+using Ecom.Api.Profiling;
 using Ecom.Console.Api;
-using Ecom.Console.Customers.Campaigns;
 
 namespace Ecom.Console.Customers.Audiences;
 
@@ -10,10 +10,10 @@ internal static class ContactLists
     public static async Task<List<T>> ReadAllAsync<T>(Resource list, CancellationToken cancellation)
     {
         var all = new List<T>();
-        Listing<T>? page = null;
+        Page<T>? page = null;
         do
         {
-            page = await list.With("cursor", page?.Next).GetAsync<Listing<T>>(cancellation);
+            page = await list.With("cursor", page?.Next).GetAsync<Page<T>>(cancellation);
             all.AddRange(page.Items);
         }
         while (page.Next is not null);
@@ -32,6 +32,4 @@ internal static class ContactLists
             .. audiences.Select(one => ($"{one.AudienceId}", $"Audience: {one.Name}")),
         ];
     }
-
-    private sealed record Listing<T>(T[] Items, string? Next);
 }

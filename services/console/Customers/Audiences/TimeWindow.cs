@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace Ecom.Console.Customers.Audiences;
@@ -43,12 +44,15 @@ public sealed partial record TimeWindow(
     {
         WindowKind.Last => $" in the last {Describe(Start, StartUnit)}",
         WindowKind.Ago => $" between {Describe(Start, StartUnit)} and {Describe(End, EndUnit)} ago",
-        WindowKind.Dates => $" from {Start} to {End}",
+        WindowKind.Dates => $" from {DescribeDay(Start)} to {DescribeDay(End)}",
         _ => "",
     };
 
     private static string Describe(string? amount, string unit) =>
         $"{amount} {Units.First(one => one.Value == unit).Text[..^(amount == "1" ? 1 : 0)]}";
+
+    private static string? DescribeDay(string? text) =>
+        DateOnly.TryParse(text, CultureInfo.InvariantCulture, out var day) ? Format.Day(day) : text;
 
     [GeneratedRegex(@"^(\d+[mhd](\.\.\d+[mhd])?|\d{4}-\d\d-\d\d\.\.\d{4}-\d\d-\d\d)\z")]
     private static partial Regex Pattern();

@@ -107,7 +107,7 @@ internal static class CampaignEndpoints
             : ApiErrors.Conflict(HasStarted);
     }
 
-    private static async Task<Results<Ok<Audiences.Page<Campaign>>, ValidationProblem>> GetCampaigns(
+    private static async Task<Results<Ok<Api.Profiling.Page<Campaign>>, ValidationProblem>> GetCampaigns(
         CampaignStore store,
         [AsParameters] Paging paging,
         Guid? audienceId,
@@ -127,15 +127,16 @@ internal static class CampaignEndpoints
 
         var found = await store.ListAsync(audienceId, before, limit, cancellation);
         var next = paging.LinkNext(found, limit, one => one.CampaignId);
-        return TypedResults.Ok(new Audiences.Page<Campaign>(found, next));
+        return TypedResults.Ok(new Api.Profiling.Page<Campaign>(found, next));
     }
 
     private static async Task<Results<Ok<Campaign>, ProblemHttpResult>> GetCampaign(
         Guid id, CampaignStore store, CampaignResultStore results, CancellationToken cancellation)
     {
         var found = await store.FindAsync(id, cancellation);
+        var counted = found?.Result?.Members.Customers + found?.Result?.Control.Customers;
         if (found is { FilledAt: not null, IsFinal: false }
-            && (found.Members?.Customers + found.Control?.Customers ?? found.SizeCheck.Customers) <= MaxLiveCustomers)
+            && (counted ?? found.SizeCheck.Customers) <= MaxLiveCustomers)
         {
             await results.MeasureAsync(id, cancellation);
             found = await store.FindAsync(id, cancellation);

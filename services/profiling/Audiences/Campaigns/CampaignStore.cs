@@ -1,3 +1,4 @@
+using System.Data;
 using Dapper;
 using Ecom.Hosting.Http;
 using Ecom.Profiling.Events;
@@ -15,10 +16,12 @@ internal sealed class CampaignStore(NpgsqlDataSource database, TimeProvider cloc
 
     private const string Read = """
         select campaign_id, c.name, audience_id, a.name as audience_name, send_at, ends_at, c.control_share, size_check,
-               c.created_by, c.created_at, cancelled_at, c.filled_at, measured_at, is_final, members, control,
-               case when cancelled_at is not null then 'cancelled' when not is_open then 'finished'
-                    when send_at <= @now then 'running' else 'scheduled' end as status
-        from campaigns c join audiences a using (audience_id)
+               c.created_by, c.created_at, cancelled_at, c.filled_at, measured_at, is_final, s.status,
+               case when members is not null and control is not null and (cancelled_at < send_at) is not true
+                    then jsonb_build_object('members', members, 'control', control, 'status', s.status) end as result
+        from campaigns c join audiences a using (audience_id), lateral (
+            select case when cancelled_at is not null then 'cancelled' when not is_open then 'finished'
+                        when send_at <= @now then 'running' else 'scheduled' end as status) s
         """;
 
     private const string IsUnsent = "(send_at > @now or filled_at is null)";
@@ -27,7 +30,7 @@ internal sealed class CampaignStore(NpgsqlDataSource database, TimeProvider cloc
     static CampaignStore()
     {
         SqlMapper.AddTypeHandler(new JsonColumnReader<SizeCheck>());
-        SqlMapper.AddTypeHandler(new JsonColumnReader<GroupTotals>());
+        SqlMapper.AddTypeHandler(new ResultReader());
     }
 
     /// <summary>Cancels the unsent campaigns of an audience that is retired in the open transaction.</summary>
@@ -117,5 +120,20 @@ internal sealed class CampaignStore(NpgsqlDataSource database, TimeProvider cloc
         await connection.AuditAsync($"campaign:{after.CampaignId}", GetState(before), GetState(after), cancellation);
         await transaction.CommitAsync(cancellation);
         return true;
+    }
+
+    private sealed record Totals(GroupTotals Members, GroupTotals Control, string Status);
+
+    /// <summary>Only the groups' totals are stored, so the result is computed when it is read.</summary>
+    private sealed class ResultReader : SqlMapper.TypeHandler<CampaignResult>
+    {
+        public override CampaignResult Parse(object value)
+        {
+            var (members, control, status) = new JsonColumnReader<Totals>().Parse(value);
+            return CampaignResults.Compute(members, control, status);
+        }
+
+        public override void SetValue(IDbDataParameter parameter, CampaignResult? value) =>
+            throw new NotSupportedException();
     }
 }

@@ -27,7 +27,7 @@ internal sealed class SizeCheckReader(NpgsqlDataSource database)
             : predicted > 0 ? (predicted.Value, "predictions")
             : await ReadShopRateAsync(request.WindowDays, cancellation);
         rate = Math.Clamp(rate, CampaignRequest.MinBuyerRate, CampaignRequest.MaxBuyerRate);
-        return SizeCheck.Compute(customers, request.ControlShare, rate, source, request.ExpectedLift);
+        return SizeChecks.Compute(customers, request.ControlShare, rate, source, request.ExpectedLift);
     }
 
     private async Task<(double Rate, string Source)> ReadShopRateAsync(double days, CancellationToken cancellation)

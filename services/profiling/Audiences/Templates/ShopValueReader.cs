@@ -149,8 +149,3 @@ internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop, Time
             database.ExecuteScalarAsync<bool>($"select exists ({rows})", values, cancellation);
     }
 }
-
-/// <summary>A value that a condition can use.</summary>
-/// <param name="Value">The value.</param>
-/// <param name="Label">The name of a cluster or of one of a group's products, or null for other values.</param>
-internal sealed record Suggestion(string Value, string? Label);

@@ -26,7 +26,7 @@ internal static class TemplateEndpoints
 
     private static async Task<AudienceTemplate[]> GetAudienceTemplates(
         ShopValueReader values, CancellationToken cancellation) =>
-        AudienceTemplate.List(await values.ReadAsync(cancellation));
+        AudienceTemplates.List(await values.ReadAsync(cancellation));
 
     private static async Task<Results<Ok<List<Suggestion>>, ValidationProblem>> GetAudienceSuggestions(
         ShopValueReader values, string? search, CancellationToken cancellation, string kinds = "event")

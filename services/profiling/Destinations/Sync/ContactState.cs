@@ -1,14 +1,10 @@
-using Ecom.Profiling.Profiles;
-
 namespace Ecom.Profiling.Destinations.Sync;
 
 /// <summary>A contact's confirmed and wanted values. Nothing is wanted for someone who is in no list.</summary>
 internal sealed record ContactState(
     string ContactId, string CustomerId, bool IsSent, int Attempts, ContactValues? Confirmed, ContactValues? Wanted)
 {
-    public bool IsOutdated => Attempts == 0 && Confirmed is not null
-        && (Wanted is null || Wanted.PredictionsDiffer(Confirmed) || Wanted.ListMatchedChanges(Confirmed).Any()
-            || (Wanted.ProductCount, Wanted.Orders) != (Confirmed.ProductCount, Confirmed.Orders));
+    public bool IsOutdated => Attempts == 0 && Confirmed is not null && (Wanted?.DiffersFrom(Confirmed) ?? true);
 
     /// <summary>Returns the properties that have changed.</summary>
     /// <param name="products">The customer's products, or null if they are unavailable and must stay.</param>

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Ecom.Contracts.Profiles;
 using Ecom.Profiling.Audiences;
-using Ecom.Profiling.Profiles;
 
 namespace Ecom.Profiling.Destinations.Sync;
 
@@ -94,6 +93,12 @@ internal sealed record ContactValues
         ("ecom_churn_probability", Churn), ("ecom_next_order_date", NextOrder),
         ("ecom_expected_spend", ExpectedSpend), ("ecom_lifetime_value", LifetimeValue),
     ];
+
+    public bool DiffersFrom(ContactValues sent)
+    {
+        var needsNewProducts = ProductCount != sent.ProductCount || Orders != sent.Orders;
+        return needsNewProducts || PredictionsDiffer(sent) || ListMatchedChanges(sent).Any();
+    }
 
     /// <summary>Returns whether the predictions differ by more than their drift from hour to hour.</summary>
     public bool PredictionsDiffer(ContactValues sent) =>

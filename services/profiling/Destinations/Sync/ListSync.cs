@@ -1,5 +1,3 @@
-using Ecom.Profiling.Destinations.Tools;
-
 namespace Ecom.Profiling.Destinations.Sync;
 
 /// <summary>A sync, with the work that was due at the start of a round.</summary>

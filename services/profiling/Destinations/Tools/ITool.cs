@@ -66,11 +66,6 @@ internal sealed record BatchResult(string[] Missing, string[] Rejected, string? 
     public ToolException? Error { get; init; }
 }
 
-/// <summary>A list in a connected tool.</summary>
-/// <param name="Id">The tool's id of the list.</param>
-/// <param name="Name">The name of the list.</param>
-internal sealed record RemoteList(string Id, string Name);
-
 /// <summary>A page of a tool's response, with the cursor of the next page if there is one.</summary>
 internal sealed record ToolPage<T>(T[] Items, string? Next);
 

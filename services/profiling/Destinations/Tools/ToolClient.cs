@@ -150,12 +150,11 @@ internal sealed class ToolClient : IDisposable
         }
 
         var headers = response.Headers.NonValidated;
-        return TimeSpan.FromSeconds(
-            (headers.TryGetValues("x-sib-ratelimit-reset", out var reset)
-                || headers.TryGetValues("RateLimit-Reset", out reset))
-            && decimal.TryParse($"{reset}", CultureInfo.InvariantCulture, out var seconds)
-                ? (double)Math.Clamp(seconds, 1, 3_600)
-                : 2);
+        var hasReset = headers.TryGetValues("x-sib-ratelimit-reset", out var reset)
+            || headers.TryGetValues("RateLimit-Reset", out reset);
+        return hasReset && decimal.TryParse($"{reset}", CultureInfo.InvariantCulture, out var seconds)
+            ? TimeSpan.FromSeconds((double)Math.Clamp(seconds, 1, 3_600))
+            : TimeSpan.FromSeconds(2);
     }
 }
 

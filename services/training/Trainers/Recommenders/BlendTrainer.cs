@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Algorithms.Recommendation.Tuning;
-using Ecom.Recommendation.Replay;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers.Recommenders;

@@ -108,8 +108,8 @@ public sealed class CustomerCurveTests
     private static void AssertConsistent(CustomerActivity past, CustomerCurve curve)
     {
         var now = DateTimeOffset.FromUnixTimeMilliseconds(Now);
-        var stored = ScoredCustomer.From("c", null, past, curve, now);
-        var all = PredictionResponse.From(stored, curve, []);
+        var stored = CustomerScores.From("c", null, past, curve, now);
+        var all = PredictionResponses.From(stored, curve, []);
         var next = all.NextOrder?.DayNumber - DateOnly.FromDateTime(now.UtcDateTime).DayNumber ?? int.MaxValue;
 
         AssertAscending(0, all.BuysWithin30Days, all.BuysWithin90Days, all.Active, Math.Min(1, all.ExpectedOrders));
