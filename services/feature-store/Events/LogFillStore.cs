@@ -1,28 +1,9 @@
+using Ecom.Api.FeatureStore;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.FeatureStore.Events;
-
-/// <summary>A fill of history from ingestion's log.</summary>
-internal sealed record LogFill
-{
-    /// <summary>The sequence number of the fill.</summary>
-    public required int Fill { get; init; }
-
-    /// <summary>The cursor of the next page, or null at the start of the log.</summary>
-    public string? Cursor { get; init; }
-
-    /// <summary>The number of messages read so far, including those that were already known.</summary>
-    public required long Messages { get; init; }
-
-    /// <summary>Whether the end of the log has been reached.</summary>
-    public required bool Done { get; init; }
-
-    public required DateTimeOffset StartedAt { get; init; }
-
-    public required DateTimeOffset ChangedAt { get; init; }
-}
 
 /// <summary>Tracks log fills in the table <c>log_fills</c>. Only one fill is open at a time.</summary>
 internal sealed class LogFillStore(NpgsqlDataSource database)

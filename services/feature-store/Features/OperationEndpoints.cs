@@ -1,3 +1,4 @@
+using Ecom.Api.FeatureStore;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.FeatureStore.Events;
