@@ -129,7 +129,8 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
     private async Task<WorkItem[]> ReadRollbackAsync(CancellationToken cancellation)
     {
-        var model = await api.Training($"v1/models/recommendation").FindAsync<ModelResponse>(cancellation);
+        var model = await api.Training($"v1/models/recommendation")
+            .FindAsync<Ecom.Api.Training.ModelResponse>(cancellation);
         return model?.Promotions is not [{ IsRollback: true }, ..] ? [] : [new(
             "Review the rollback of the recommendation model",
             Links.Model(model.Name),
