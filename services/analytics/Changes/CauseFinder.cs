@@ -174,7 +174,8 @@ internal sealed class CauseFinder(ShopHistory history)
             let pair = history.Get(slice.Key)
             let cause = new Cause(kind, slice.Key, pair.Change.Sales, Score(pair, history.Total) ?? 0)
             let level = FamilyLevel / dimensions.Count * pair.Sum.Sales / history.Total.Sum.Sales
-            where IsLarge(cause) && cause.Amount * cause.Score > 0 && slice.Value.GetChance(cause.Score) < level
+            let salesFollowScore = cause.Amount * cause.Score > 0
+            where IsLarge(cause) && salesFollowScore && slice.Value.GetChance(cause.Score) < level
 
             // When one slice falls, the shares of the others rise. Only the one that moved is a cause.
             where GetMove(pair) > GetMove(history.Total - pair)

@@ -16,14 +16,16 @@ internal static class ChangeAnalysis
         var hasTrackingChanged = finder.HasTrackingChanged();
         var useVisits = total.HasVisits && !hasTrackingChanged;
         var canJudge = history.Earlier >= ShopHistory.MinEarlier && total.Sum.Orders > 0;
-        var causes =
-            canJudge ? finder.Find(offers, useVisits && history.EarlierWithVisits >= ShopHistory.MinEarlier) : [];
+        var canJudgeVisits = useVisits && history.EarlierWithVisits >= ShopHistory.MinEarlier;
+        var causes = canJudge ? finder.Find(offers, canJudgeVisits) : [];
         long? usual = canJudge ? finder.GetUsualChange() : null;
+        var isUnusual = causes.Length > 0 || Math.Abs(total.Change.NetSales) > usual;
+        var isLarge = Math.Abs(total.Change.NetSales) > MaxOrdinaryChange * total.Before.NetSales;
         var verdict = total.Sum.Orders == 0 ? Verdicts.NoSales
             : !canJudge ? Verdicts.ShortHistory
             : causes.Any(cause => !cause.RestatesTotal) ? Verdicts.Explained
-            : causes.Length > 0 || Math.Abs(total.Change.NetSales) > usual ? Verdicts.Unexplained
-            : Math.Abs(total.Change.NetSales) > MaxOrdinaryChange * total.Before.NetSales ? Verdicts.CannotTell
+            : isUnusual ? Verdicts.Unexplained
+            : isLarge ? Verdicts.CannotTell
             : Verdicts.Noise;
         var offerEvents =
             from offer in offers.GroupBy(one => one.Kind).SelectMany(kind => kind.Take(MaxEventsPerKind))

@@ -40,7 +40,7 @@ internal static class Scores
 
     public static double? OrderValue(SumPair pair) =>
         (pair.Before.OrderValue, pair.After.OrderValue) is (double before and > 0, double after and > 0)
-            ? Math.Log(after / before) / Math.Sqrt((1.0 / pair.Before.Orders) + (1.0 / pair.After.Orders))
+            ? Math.Log(after / before) / GetRelativeError(pair)
             : null;
 
     /// <summary>Scores the mean price of a product, whose lines are taken to vary by a tenth.</summary>
@@ -75,4 +75,7 @@ internal static class Scores
 
         static double Term(long count, double mean) => count == 0 ? 0 : count * Math.Log(count / mean);
     }
+
+    private static double GetRelativeError(SumPair pair) =>
+        Math.Sqrt((1.0 / pair.Before.Orders) + (1.0 / pair.After.Orders));
 }

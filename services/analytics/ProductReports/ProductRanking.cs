@@ -68,7 +68,9 @@ internal sealed class ProductRanking(StatsReader stats, ProductViewReader views)
     private static double WilsonBound(double rate, double trials, double z)
     {
         var share = Math.Min(rate, 1);
-        var spread = z * Math.Sqrt((trials * share * (1 - share)) + (z * z / 4));
-        return Math.Round(((trials * share) + (z * z / 2) + spread) / (trials + (z * z)), 6);
+        var (successes, pseudoTrials) = (trials * share, z * z);
+        var centre = successes + (pseudoTrials / 2);
+        var variance = (successes * (1 - share)) + (pseudoTrials / 4);
+        return Math.Round((centre + (z * Math.Sqrt(variance))) / (trials + pseudoTrials), 6);
     }
 }

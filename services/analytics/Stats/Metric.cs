@@ -162,9 +162,9 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
     public decimal? Compute(Func<string, long> getSum)
     {
         var divisor = Divisor is null ? 1 : getSum(Divisor);
-        return divisor <= 0 || (Requires is not null && getSum(Requires) == 0)
-            ? null
-            : Math.Round((decimal)getSum(Column) / divisor, Unit == Ratio ? 6 : 0, MidpointRounding.AwayFromZero);
+        var isDefined = divisor > 0 && (Requires is null || getSum(Requires) != 0);
+        var digits = Unit == Ratio ? 6 : 0;
+        return !isDefined ? null : Math.Round((decimal)getSum(Column) / divisor, digits, MidpointRounding.AwayFromZero);
     }
 
     public override string ToString() => Name;

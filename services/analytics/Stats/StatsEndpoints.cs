@@ -24,7 +24,7 @@ internal static class StatsEndpoints
     }
 
     private static Ok<StatsDefinitions> GetStatsDefinitions() => TypedResults.Ok(new StatsDefinitions(
-        [.. Metric.All.Select(metric => MetricDescription.Create(metric))],
+        [.. Metric.All.Select(metric => Describe(metric))],
         [.. Dimension.All.Select(by => new DimensionDescription(by.Name, by.Label, by.Definition))]));
 
     private static async Task<Results<Ok<StatsResponse>, FileContentHttpResult, ValidationProblem>> GetStats(
@@ -66,7 +66,7 @@ internal static class StatsEndpoints
             LastDay = lastDay,
             Comparison = selection.Comparison?.Period is { } past ? new(past.From, past.To, past.Until) : null,
             Metrics = [.. selection.Metrics.Select(
-                metric => MetricDescription.Create(metric, MetricNotes.Find(metric, result.Totals.Values)))],
+                metric => Describe(metric, MetricNotes.Find(metric, result.Totals.Values)))],
             Totals = totals.Values,
             Previous = totals.Previous,
             Rows = [.. page.Select(group => table.ToRow(group, labels))],
@@ -92,4 +92,7 @@ internal static class StatsEndpoints
 
         return [.. groups.Skip(offset).Take(limit)];
     }
+
+    private static MetricDescription Describe(Metric metric, string? note = null) => new(
+        metric.Name, metric.Label, metric.Unit, metric.Definition, [.. metric.Dimensions.Select(by => by.Name)], note);
 }

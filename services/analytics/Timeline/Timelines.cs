@@ -13,6 +13,9 @@ internal sealed class Timelines(ActivityReader activity, PeerClient peers, Shop 
 
     private const int MaxFraudPageSize = 500;
 
+    private static readonly string[] _usualOrder =
+        ["payment", "order", "case", "verdict", "edit", "dispute", "refund", "cancellation"];
+
     private readonly ConcurrentBag<string> _unavailable = [];
 
     private string[] Unavailable => [.. _unavailable.Distinct().Order(StringComparer.Ordinal)];
@@ -40,7 +43,7 @@ internal sealed class Timelines(ActivityReader activity, PeerClient peers, Shop 
 
         var text = await CreateTextAsync(sales, reported.Edits, cancellation);
         var browsing = visits.SelectMany(StepText.Describe).ToArray();
-        var steps = TimelineStep.Merge(
+        var steps = Merge(
             await LookUpAsync([.. browsing.Where(IsWithinLimit)], cancellation),
             sales.Where(sale => sale.Kind != "edit" || reported.Edits is [])
                 .Select(reported.Complete).Select(text.Describe),
@@ -67,8 +70,8 @@ internal sealed class Timelines(ActivityReader activity, PeerClient peers, Shop 
             Peer.Fraud, $"v1/payment-events?customer={customer}&to={to}&limit={size}", cancellation) ?? [];
 
         var text = await CreateTextAsync(sales, [], cancellation);
-        var steps = TimelineStep
-            .Merge(visits.SelectMany(StepText.Describe), sales.Select(text.Describe), payments.Select(text.Describe))
+        var steps = Merge(
+                visits.SelectMany(StepText.Describe), sales.Select(text.Describe), payments.Select(text.Describe))
             .Where((step, index) => index >= cursor.Skip || step.At != cursor.At).ToArray();
         var page = await LookUpAsync([.. steps.Take(limit)], cancellation);
         var next = steps.Length > limit ? cursor.GetNext(page) : null;
@@ -117,4 +120,8 @@ internal sealed class Timelines(ActivityReader activity, PeerClient peers, Shop 
 
         return result.Value;
     }
+
+    /// <summary>Merges lists that are each newest first. Visits and their recommendations stay together.</summary>
+    private static IEnumerable<TimelineStep> Merge(params IEnumerable<TimelineStep>[] lists) =>
+        lists.SelectMany(steps => steps).OrderByDescending(step => (step.At, Array.IndexOf(_usualOrder, step.Kind)));
 }

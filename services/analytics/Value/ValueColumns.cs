@@ -25,27 +25,13 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
             return Without(experiments is null ? "recommendation" : "profiling", column);
         }
 
-        var measured = column.Items.Where(item => item is { Amount: not null, IsInTotal: true }).ToArray();
-        if (measured.Length == 0)
+        column = column.WithMeasuredTotal();
+        return column.Amount is not null ? column : column with
         {
-            return column with
-            {
-                Note = column.Items.Count == 0
-                    ? "No experiment, audience or campaign had a control group in this period."
-                    : "No control group can be compared for this period.",
-            };
-        }
-
-        // Losses and uncertain results count too, because a sum of the winners alone would be too high.
-        // The groups are drawn independently, so their variances add up.
-        var amount = measured.Sum(item => item.Amount);
-        return column with
-        {
-            Amount = amount, Low = amount - GetMargin(one => one.Low), High = amount + GetMargin(one => one.High),
+            Note = column.Items.Count == 0
+                ? "No experiment, audience or campaign had a control group in this period."
+                : "No control group can be compared for this period.",
         };
-
-        long GetMargin(Func<ValueItem, long?> getBound) =>
-            (long)Math.Round(Math.Sqrt(measured.Sum(one => Math.Pow(getBound(one) - one.Amount ?? 0, 2))));
     }
 
     public ValueColumn GetCredited(CreditedSales? sales)

@@ -33,7 +33,8 @@ internal readonly partial record struct TrafficSource(string Channel, string Cam
         var name = VisitText.CleanCampaign(RemovePlaceholder(campaign?.Name));
         var medium = RemovePlaceholder(campaign?.Medium).ToLowerInvariant();
         var source = RemovePlaceholder(campaign?.Source ?? referrerHost).ToLowerInvariant();
-        if (name == "" && medium is "" or "referral" && (source == "" || PaymentOrSignIn().IsMatch(source)))
+        var isUntagged = name == "" && medium is "" or "referral";
+        if (isUntagged && (source == "" || PaymentOrSignIn().IsMatch(source)))
         {
             return Direct;
         }

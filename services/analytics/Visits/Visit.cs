@@ -126,9 +126,12 @@ internal sealed class Visit
     private bool HasKnownSource() =>
         Channel != TrafficSource.Direct.Channel && new TrafficSource(Channel, Campaign) != TrafficSource.Referral;
 
-    private static bool Precedes(DateTime? at, string? value, DateTime? otherAt, string? other) =>
-        at is not null
-        && (otherAt is null || at < otherAt || (at == otherAt && string.CompareOrdinal(value, other) < 0));
+    private static bool Precedes(DateTime? at, string? value, DateTime? otherAt, string? other)
+    {
+        var isEarlier = otherAt is null || at < otherAt;
+        var winsTie = at == otherAt && string.CompareOrdinal(value, other) < 0;
+        return at is not null && (isEarlier || winsTie);
+    }
 
     private static string Max(string first, string second) => string.CompareOrdinal(first, second) > 0 ? first : second;
 }

@@ -6,10 +6,10 @@ using Ecom.Console.Components;
 using Ecom.Console.Connectors;
 using Ecom.Console.Fraud.Cases;
 using Ecom.Console.Health;
-using Ecom.Console.Sales.Changes;
 using Ecom.Console.Sessions;
 using Ecom.Console.Stock;
 using Ecom.Contracts.Fraud;
+using Ecom.Contracts.Sales;
 
 namespace Ecom.Console.Notifications;
 
@@ -72,7 +72,7 @@ internal sealed class TopicSources(
     private async Task<Finding[]> ReadDropsAsync(ServiceApi api, CancellationToken cancellation)
     {
         var alerts = await api.Analytics($"v1/sales-alerts?from={format.Today.AddDays(-1)}&to={format.Today}")
-            .GetAsync<SalesAlert[]>(cancellation);
+            .GetAsync<SalesDropDetected[]>(cancellation);
         return [.. alerts.Select(alert => new Finding(
             Resource.Escape(alert.Day),
             $"Sales dropped on {Format.Day(alert.Day)}",

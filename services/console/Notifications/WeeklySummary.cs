@@ -1,6 +1,7 @@
 using System.Security.Claims;
+using Ecom.Api.Analytics;
 using Ecom.Console.Api;
-using Ecom.Console.Sales.Changes;
+using Ecom.Console.Sales;
 using Ecom.Console.Sessions;
 using Ecom.Console.Today;
 
@@ -21,8 +22,8 @@ internal static class WeeklySummary
         List<string> lines = [report.Describe(format)];
         foreach (var metric in report.Metrics)
         {
-            var value = metric.ToText(report.Totals.GetValueOrDefault(metric.Name), format);
-            var previous = report.Previous?.GetValueOrDefault(metric.Name);
+            var value = metric.ToText(report.Totals.Get(metric.Name), format);
+            var previous = report.Previous?.Get(metric.Name);
             var comparison = previous is null ? "" : $" vs {metric.ToText(previous, format)}";
             lines.Add($"- {metric.Label}: {value}{comparison}{(metric.Note is { } note ? $" ({note})" : "")}");
         }
@@ -44,6 +45,4 @@ internal static class WeeklySummary
         lines.AddRange(work.Unchecked.Select(subject => $"- The {subject} could not be checked."));
         return new Finding(Resource.Escape(period.To), $"Your shop's week: {period}", "/today?period=7d", [.. lines]);
     }
-
-    private sealed record LogFill(bool Done);
 }

@@ -1,3 +1,5 @@
+using Ecom.Api.Recommendation;
+
 namespace Ecom.Console.Recommendations;
 
 /// <summary>A change to a placement that a new experiment offers. Null keeps the settings or the rules.</summary>
@@ -38,7 +40,7 @@ internal sealed record CommonChange(string Title, PlacementSettings? Settings, l
     }
 
     private static IEnumerable<CommonChange> ChangeOrder(PlacementSettings current) => Labels.Sources
-        .Where(source => source.Value != current.Sources.FirstOrDefault())
+        .Where(source => current.Sources is not [var first, ..] || source.Value != first)
         .Select(source => new CommonChange($"{source.Text} first", Prepend(source.Value, current)));
 
     private static IEnumerable<CommonChange> ChangeMix(PlacementSettings current) => Labels.Sources
@@ -46,7 +48,7 @@ internal sealed record CommonChange(string Title, PlacementSettings? Settings, l
             ? new CommonChange(
                 $"Without “{source.Text}”", current with { Sources = [.. current.Sources.Except([source.Value])] })
             : new CommonChange($"{source.Text} first", Prepend(source.Value, current) with { Mix = false }))
-        .Where(change => change.Settings!.Sources.Length > 0);
+        .Where(change => change.Settings!.Sources.Count > 0);
 
     private static PlacementSettings Prepend(string source, PlacementSettings current) => current with
     {

@@ -1,3 +1,5 @@
+using Ecom.Api.Recommendation;
+
 namespace Ecom.Console.Recommendations;
 
 /// <summary>The words for the recommendation service's codes.</summary>

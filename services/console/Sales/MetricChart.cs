@@ -1,34 +1,29 @@
 using System.Globalization;
+using Ecom.Api.Analytics;
 using Ecom.Console.Components;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Console.Sales;
 
 /// <summary>Builds charts of one metric over time.</summary>
-internal sealed class MetricChart(SalesMetric metric, Format format)
+internal sealed class MetricChart(MetricDescription metric, Format format)
 {
     public const string Color = "#6c63ff";
     private const string ComparisonColor = "#8792a2";
 
     /// <summary>Draws a report of one metric by interval, with its comparison.</summary>
-    public static object Draw(StatsReport report, string interval, Format format)
+    public static object Draw(StatsResponse report, string interval, Format format)
     {
         var metric = report.Metrics[0];
         var chart = new MetricChart(metric, format);
-        var day = report.From.Year == report.To.Year ? "d MMM" : "d MMM yyyy";
-        var pattern = interval switch
-        {
-            "hour" => report.From == report.To ? "HH:mm" : "ddd HH:mm",
-            "day" => $"ddd {day}",
-            "week" => day,
-            _ => "MMM yyyy",
-        };
-        var labels = report.Rows.Select(row => DateTimeOffset.Parse(row.Period, CultureInfo.InvariantCulture)
-            .ToString(pattern, CultureInfo.InvariantCulture));
+        var labels = report.Rows.Select(row => chart.Label(row.Period!, interval, report));
         var current = chart.DrawLine(
-            $"{new SalesPeriod(report.From, report.To)}", report.Rows.Select(row => row.Values[metric.Name]));
+            $"{new SalesPeriod(report.From, report.To)}", report.Rows.Select(row => row.Values.Get(metric.Name)));
         var previous = chart.DrawLine(
-            $"{report.Comparison}", report.Rows.Select(row => row.Previous?[metric.Name]), ComparisonColor, true);
+            report.Comparison?.ToText() ?? "",
+            report.Rows.Select(row => row.Previous?.Get(metric.Name)),
+            ComparisonColor,
+            isDashed: true);
         return chart.ToOption(labels, report.Comparison is null ? [current] : [current, previous]);
     }
 
@@ -93,4 +88,20 @@ internal sealed class MetricChart(SalesMetric metric, Format format)
         (ColumnKind.Percent, _) => 100 * value,
         _ => value,
     };
+
+    public string GetWeekday(DateOnly day) => format.Time(format.GetStart(day), "ddd");
+
+    private string Label(string period, string interval, StatsResponse report)
+    {
+        var start = DateTimeOffset.Parse(period, CultureInfo.InvariantCulture);
+        var day = DateOnly.FromDateTime(start.DateTime);
+        var date = report.From.Year == report.To.Year ? Format.DayAndMonth(day) : Format.Day(day);
+        return interval switch
+        {
+            "hour" => format.Time(start, report.From == report.To ? "HH:mm" : "ddd HH:mm"),
+            "day" => $"{GetWeekday(day)} {date}",
+            "week" => date,
+            _ => Format.Month(day),
+        };
+    }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Console.Api;
 
 namespace Ecom.Console.Sales;
@@ -46,9 +45,13 @@ public sealed record SalesPeriod(DateOnly From, DateOnly To, string? Compare = n
     public Resource AddTo(Resource resource) => resource.With("from", From).With("to", To).With("compare", Comparison);
 
     /// <summary>Formats the days, such as "3–9 Mar 2026" or "28 Feb – 6 Mar 2026".</summary>
-    public override string ToString() =>
-        From == To ? Format.Day(To)
-        : From.Year != To.Year ? $"{Format.Day(From)} – {Format.Day(To)}"
-        : From.Month != To.Month ? string.Create(CultureInfo.InvariantCulture, $"{From:d MMM} – {Format.Day(To)}")
-        : $"{From.Day}–{Format.Day(To)}";
+    public override string ToString()
+    {
+        var last = Format.Day(To);
+        var startsWithDay = last.StartsWith($"{To.Day} ", StringComparison.Ordinal);
+        return From == To ? last
+            : From.Year != To.Year ? $"{Format.Day(From)} – {last}"
+            : From.Month == To.Month && startsWithDay ? $"{From.Day}–{last}"
+            : $"{Format.DayAndMonth(From)} – {last}";
+    }
 }

@@ -1,27 +1,28 @@
+using Ecom.Api.Analytics;
 using Ecom.Console.Api;
 
 namespace Ecom.Console.Sales;
 
 /// <summary>What the user has selected on the Sales page. Each filter has the form "dimension:value".</summary>
-public sealed record SalesView(SalesDefinitions Definitions, SalesPeriod Period, string[] Filters, string? MetricName)
+public sealed record SalesView(StatsDefinitions Definitions, SalesPeriod Period, string[] Filters, string? MetricName)
 {
     /// <summary>The selected metric, or net sales if the filters do not apply to it.</summary>
-    public SalesMetric Metric =>
-        Array.Find(Definitions.Metrics, metric => metric.Name == MetricName && Allows(metric))
+    public MetricDescription Metric =>
+        Definitions.Metrics.FirstOrDefault(metric => metric.Name == MetricName && Allows(metric))
         ?? GetMetric(SalesMetric.NetSales);
 
-    public SalesMetric GetMetric(string name) => Definitions.Metrics.First(metric => metric.Name == name);
+    public MetricDescription GetMetric(string name) => Definitions.Metrics.First(metric => metric.Name == name);
 
     /// <summary>Returns the dimension with a name, or that of a filter.</summary>
-    public SalesDimension? FindDimension(string text) =>
-        Array.Find(Definitions.Dimensions, dimension => dimension.Name == text.Split(':')[0]);
+    public DimensionDescription? FindDimension(string text) =>
+        Definitions.Dimensions.FirstOrDefault(dimension => dimension.Name == text.Split(':')[0]);
 
-    public bool Allows(SalesMetric metric) => FindConflict(metric.Dimensions) is null;
+    public bool Allows(MetricDescription metric) => FindConflict(metric.Dimensions) is null;
 
     /// <summary>Says which filters a report with these dimensions cannot apply, or returns null.</summary>
     public string? FindConflict(IEnumerable<string> dimensions)
     {
-        var others = Filters.Select(FindDimension).OfType<SalesDimension>()
+        var others = Filters.Select(FindDimension).OfType<DimensionDescription>()
             .ExceptBy(dimensions, dimension => dimension.Name)
             .Select(dimension => dimension.Label.ToLowerInvariant())
             .ToArray();
@@ -36,7 +37,7 @@ public sealed record SalesView(SalesDefinitions Definitions, SalesPeriod Period,
     /// <summary>Returns the address of the orders behind a figure, or null if it counts visits.</summary>
     /// <param name="metric">The figure.</param>
     /// <param name="row">The filter of the row that has the figure, or null for a total.</param>
-    public string? GetOrdersAddress(SalesMetric metric, string? row = null) => !metric.IsOfOrders ? null
+    public string? GetOrdersAddress(MetricDescription metric, string? row = null) => !metric.IsOfOrders ? null
         : $"/sales/orders?from={Period.From:O}&to={Period.To:O}&metric={metric.Name}"
             + string.Concat(Filters.Select(filter => $"&filter={Uri.EscapeDataString(filter)}"))
             + (row is null ? "" : $"&row={Uri.EscapeDataString(row)}");
@@ -45,7 +46,7 @@ public sealed record SalesView(SalesDefinitions Definitions, SalesPeriod Period,
     public Resource AddTo(Resource resource) => Filters.Aggregate(
         resource.With("from", Period.From).With("to", Period.To), (request, filter) => request.With("filter", filter));
 
-    public Resource GetStats(ServiceApi api, params IEnumerable<SalesMetric> metrics) =>
+    public Resource GetStats(ServiceApi api, params IEnumerable<MetricDescription> metrics) =>
         AddTo(api.Analytics($"v1/stats"))
             .With("metrics", string.Join(',', metrics.Select(metric => metric.Name)))
             .With("compare", Period.Comparison);

@@ -1,3 +1,4 @@
+using Ecom.Api.Analytics;
 using Ecom.Console.Api;
 using Ecom.Console.Sales;
 
@@ -9,7 +10,7 @@ internal static class Headlines
     public static SalesPeriod GetPeriod(string preset, DateOnly today) =>
         SalesPeriod.FindPreset(preset, today)! with { Compare = "week" };
 
-    public static Task<StatsReport> ReadAsync(ServiceApi api, SalesPeriod period, CancellationToken cancellation) =>
+    public static Task<StatsResponse> ReadAsync(ServiceApi api, SalesPeriod period, CancellationToken cancellation) =>
         period.AddTo(api.Analytics($"v1/stats?metrics={string.Join(',', SalesMetric.Headlines)}"))
-            .GetAsync<StatsReport>(cancellation);
+            .GetAsync<StatsResponse>(cancellation);
 }

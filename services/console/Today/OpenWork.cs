@@ -1,12 +1,15 @@
+using Ecom.Api.Analytics;
 using Ecom.Api.Forecasting;
 using Ecom.Api.Fraud;
 using Ecom.Api.Ingestion;
+using Ecom.Api.Recommendation;
 using Ecom.Api.Training;
 using Ecom.Console.Api;
 using Ecom.Console.Components;
 using Ecom.Console.Connectors;
 using Ecom.Console.Models;
 using Ecom.Console.Recommendations;
+using Ecom.Console.Sales;
 using Ecom.Console.Sessions;
 using Ecom.Console.Stock;
 
@@ -102,7 +105,7 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
         var all = await api.Recommendation($"v1/experiments").GetAsync<Experiment[]>(cancellation);
         var running = Array.FindAll(all, one => one.State == "running");
         var items = new List<WorkItem>();
-        Uplift[]? uplifts = null;
+        ExperimentUplift[]? uplifts = null;
         foreach (var name in running.Select(one => one.Name))
         {
             var results = await api.Recommendation($"v1/experiments/{name}/results")
@@ -114,7 +117,8 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
             // Exposure times are rounded down, so the period starts a little early.
             var from = running.Min(one => one.StartedAt)?.AddMinutes(-1);
-            uplifts ??= await api.Recommendation($"v1/metrics/uplift?from={from}").GetAsync<Uplift[]>(cancellation);
+            uplifts ??= await api.Recommendation($"v1/metrics/uplift?from={from}")
+                .GetAsync<ExperimentUplift[]>(cancellation);
             var uplift = Array.Find(uplifts, one => one.Name == name);
             items.Add(new(
                 $"{(results.Best is null ? "Stop the invalid test" : "Apply the winner of")} “{Format.Words(name)}”",
@@ -164,15 +168,11 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
         var (from, to) = (format.Today.AddDays(-AverageDays), format.Today.AddDays(-1));
         var sales = faults.Count == 0 ? null : await TryAsync(
-            api.Analytics($"v1/stats?metrics=net_sales&from={from}&to={to}").GetAsync<SalesTotals>(cancellation));
+            api.Analytics($"v1/stats?metrics=net_sales&from={from}&to={to}").GetAsync<StatsResponse>(cancellation));
         return [.. faults.Select(fault => new WorkItem(
             fault.Title,
             fault.Href,
-            Known(sales?.Totals["net_sales"] / AverageDays),
+            Known(sales?.Totals.Get("net_sales") / AverageDays),
             "The shop's average daily sales, whose data may be incomplete"))];
     }
-
-    private sealed record Uplift(string Name, long? Amount, long? Low, long? High);
-
-    private sealed record SalesTotals(Dictionary<string, double?> Totals);
 }

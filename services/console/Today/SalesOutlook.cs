@@ -1,14 +1,13 @@
-using System.Globalization;
+using Ecom.Api.Analytics;
 using Ecom.Api.Forecasting;
 using Ecom.Console.Api;
 using Ecom.Console.Sales;
-using Ecom.Console.Sales.Changes;
 using Ecom.Console.Stock;
 
 namespace Ecom.Console.Today;
 
 /// <summary>The net sales of the last complete days, what happened on them, and the forecast from today.</summary>
-internal sealed record SalesOutlook(StatsReport Sales)
+internal sealed record SalesOutlook(StatsResponse Sales)
 {
     private const int ForecastDays = 14;
     private const int YearDays = 364;
@@ -42,8 +41,8 @@ internal sealed record SalesOutlook(StatsReport Sales)
     {
         var report = await new SalesPeriod(Sales.From.AddDays(-YearDays), Sales.To.AddDays(ForecastDays - YearDays))
             .AddTo(api.Analytics($"v1/stats?metrics={SalesMetric.NetSales}&interval=day"))
-            .GetAsync<StatsReport>(cancellation);
-        var sold = report.Rows.Select(row => row.Values[SalesMetric.NetSales]).ToArray();
+            .GetAsync<StatsResponse>(cancellation);
+        var sold = report.Rows.Select(row => row.Values.Get(SalesMetric.NetSales)).ToArray();
 
         // The days before the first sale may lie before the history.
         var first = Array.FindIndex(sold, amount => amount > 0);
@@ -60,7 +59,7 @@ internal sealed record SalesOutlook(StatsReport Sales)
     public object ToOption(Format format)
     {
         var chart = new MetricChart(Sales.Metrics[0], format);
-        var sold = Sales.Rows.Select(row => row.Values[SalesMetric.NetSales]).ToArray();
+        var sold = Sales.Rows.Select(row => row.Values.Get(SalesMetric.NetSales)).ToArray();
         List<object> series = [chart.DrawBars("Net sales", [.. sold, Today], MetricChart.Color)];
         if (Forecast is not [])
         {
@@ -87,6 +86,6 @@ internal sealed record SalesOutlook(StatsReport Sales)
         }
 
         var days = Enumerable.Range(0, sold.Length + Math.Max(1, Forecast.Length)).Select(Sales.From.AddDays);
-        return chart.ToOption(days.Select(day => day.ToString("ddd d MMM", CultureInfo.InvariantCulture)), [.. series]);
+        return chart.ToOption(days.Select(day => $"{chart.GetWeekday(day)} {Format.DayAndMonth(day)}"), [.. series]);
     }
 }

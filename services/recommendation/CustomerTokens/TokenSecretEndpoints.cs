@@ -53,12 +53,3 @@ internal sealed record TokenSecretRequest
     /// <summary>How long the current secret keeps working, from 0 to 720 hours. The default is 24.</summary>
     public int? OverlapHours { get; init; }
 }
-
-/// <summary>A new secret for customer tokens.</summary>
-/// <param name="Secret">The key of the HMAC. Use the whole text, and keep it on your server.</param>
-internal sealed record CreatedTokenSecret(string Secret);
-
-/// <summary>The state of the secret for customer tokens.</summary>
-/// <param name="CreatedAt">When it was created, or null if there is none.</param>
-/// <param name="PreviousExpiresAt">When the previous secret stops working, or null if none still works.</param>
-internal sealed record TokenSecretStatus(DateTimeOffset? CreatedAt, DateTimeOffset? PreviousExpiresAt);

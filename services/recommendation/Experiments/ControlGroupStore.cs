@@ -32,7 +32,7 @@ internal sealed class ControlGroupStore(ChangeStore changes, TimeProvider clock)
 
         var running = await connection.QuerySingleOrDefaultAsync<ExperimentRow>(
             ExperimentStore.RunningControlGroup, null, cancellation);
-        var (before, after) = (Describe(ControlGroupSettings.From(running?.ToExperiment())), Describe(settings));
+        var (before, after) = (Describe((running?.ToExperiment()).ToControlGroup()), Describe(settings));
         await connection.AuditAsync("control-group", before, after, cancellation);
         if (before.Equals(after))
         {

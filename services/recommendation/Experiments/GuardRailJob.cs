@@ -44,7 +44,7 @@ internal sealed partial class GuardRailJob(
         Experiment experiment, CancellationToken cancellation) =>
         experiment.Plan.GuardRails.Count == 0
             ? []
-            : ExperimentResults.Compute(
+            : ExperimentAnalysis.Compute(
                 experiment,
                 await exposures.CountAsync(experiment, clock.GetUtcNow(), cancellation)).BrokenGuardRails;
 

@@ -70,7 +70,7 @@ internal sealed class UpliftReader(NpgsqlDataSource database, ExperimentStore ex
     private static ExperimentUplift Compare(Experiment experiment, List<Spending> arms)
     {
         var (control, treated) = (Pool(arms[..1]), Pool(arms[1..]));
-        var note = ExperimentResults.CheckRatio(experiment, arms.Select(arm => arm.Visitors)).IsMismatch
+        var note = ExperimentAnalysis.CheckRatio(experiment, arms.Select(arm => arm.Visitors)).IsMismatch
             ? "The arms did not get their planned shares of visitors, so they cannot be compared."
             : FindShortage(experiment, control.Count, treated.Count, arms.Sum(arm => arm.Buyers));
         var each = SequentialTest.DifferenceInterval(control, treated, Alpha, experiment.Plan.PlannedVisitors);
@@ -104,38 +104,4 @@ internal sealed class UpliftReader(NpgsqlDataSource database, ExperimentStore ex
         ArmSample.FromSums(arms.Sum(arm => arm.Visitors), arms.Sum(arm => arm.Spent), arms.Sum(arm => arm.Squared));
 
     private sealed record Spending(long Visitors, long Buyers, double Spent, double Squared);
-}
-
-/// <summary>The extra sales of all variants of an experiment together, compared with its control.</summary>
-internal sealed record ExperimentUplift
-{
-    public required string Name { get; init; }
-
-    /// <summary>Whether it is the standing control group, which includes the effect of experiments.</summary>
-    public required bool IsControlGroup { get; init; }
-
-    public required DateTimeOffset StartedAt { get; init; }
-
-    public required DateTimeOffset? StoppedAt { get; init; }
-
-    /// <summary>The name of the first arm.</summary>
-    public required string ControlArm { get; init; }
-
-    /// <summary>The number of measured visitors of the variants.</summary>
-    public required long Treated { get; init; }
-
-    /// <summary>The number of measured visitors of the control.</summary>
-    public required long Control { get; init; }
-
-    /// <summary>The extra sales in minor units of the base currency, or null if there is a note.</summary>
-    public required long? Amount { get; init; }
-
-    /// <summary>The lower bound of the amount's always-valid 95% confidence interval.</summary>
-    public required long? Low { get; init; }
-
-    /// <summary>The upper bound of the interval.</summary>
-    public required long? High { get; init; }
-
-    /// <summary>Why the arms were not compared, or null if they were.</summary>
-    public required string? Note { get; init; }
 }

@@ -25,11 +25,3 @@ internal static class FilterEndpoints
                     && facts.CanBeSoldAt(now) && expression?.Matches(new(master, Page: null)) is not false)));
     }
 }
-
-/// <summary>The result of checking a filter expression.</summary>
-/// <param name="Errors">The first error, or none if the expression is valid.</param>
-/// <param name="Warnings">Likely mistakes, such as an attribute that no product has.</param>
-/// <param name="Matching">
-/// The number of matching products on sale, counting a group once; null if it depends on the product on the page.
-/// </param>
-internal sealed record FilterValidation(FilterError[] Errors, string[] Warnings, int? Matching);

@@ -4,7 +4,7 @@ using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Recommendation.Serving;
 using Ecom.Shops.Tables;
-using Column = (string Header, System.Func<Ecom.Recommendation.Serving.RecommendedProduct, string?> Value);
+using Column = (string Header, System.Func<Ecom.Api.Recommendation.RecommendedProduct, string?> Value);
 
 namespace Ecom.Recommendation.Mailings;
 

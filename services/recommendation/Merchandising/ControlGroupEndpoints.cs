@@ -28,7 +28,7 @@ internal static class ControlGroupEndpoints
 
     private static async Task<ControlGroupSettings> GetControlGroup(
         ExperimentStore experiments, CancellationToken cancellation) =>
-        ControlGroupSettings.From(await experiments.FindControlGroupAsync(cancellation));
+        (await experiments.FindControlGroupAsync(cancellation)).ToControlGroup();
 
     private static async Task<Results<Ok<ControlGroupSettings>, ValidationProblem>> PutControlGroup(
         ControlGroupStore store,

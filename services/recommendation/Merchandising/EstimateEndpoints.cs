@@ -57,7 +57,7 @@ internal static class EstimateEndpoints
             return TypedResults.ValidationProblem(errors);
         }
 
-        var found = OffPolicyEstimation.Compute(
+        var found = OffPolicyEstimator.Compute(
             await samples.ReadAsync([name], now - SampleStore.Retention, MaxSamples, cancellation),
             placement,
             request.Settings?.ToPlacement(name, placement.Version) ?? placement,

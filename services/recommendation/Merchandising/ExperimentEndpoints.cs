@@ -191,7 +191,7 @@ internal static partial class ExperimentEndpoints
         string name,
         CancellationToken cancellation) =>
         await store.FindAsync(name, cancellation) is { } found
-            ? TypedResults.Ok(ExperimentResults.Compute(
+            ? TypedResults.Ok(ExperimentAnalysis.Compute(
                 found, await exposures.CountAsync(found, clock.GetUtcNow(), cancellation)))
             : NotFound();
 

@@ -140,7 +140,7 @@ internal static class RuleEndpoints
         var responses = await samples.ReadAsync(
             [.. rule.Plan.Placements], now - SampleStore.Retention, MaxSamples, cancellation);
         var active = await store.ReadActiveAsync(cancellation);
-        return TypedResults.Ok(RuleSimulation.Run(rule, active, responses, catalogue, now));
+        return TypedResults.Ok(RuleSimulator.Run(rule, active, responses, catalogue, now));
     }
 
     private static async Task<Results<Ok<Rule>, ProblemHttpResult>> ActivateRule(

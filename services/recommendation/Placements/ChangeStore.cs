@@ -93,26 +93,3 @@ internal sealed class ChangeStore(NpgsqlDataSource database)
         public required DateTimeOffset ChangedAt { get; init; }
     }
 }
-
-/// <summary>An entry in the change history.</summary>
-internal sealed record Change
-{
-    /// <summary>The kind of subject: placement, rule or experiment.</summary>
-    public required string Kind { get; init; }
-
-    public required string Subject { get; init; }
-
-    /// <summary>The subject's version after the change.</summary>
-    public required int Version { get; init; }
-
-    /// <summary>The action, such as set, deleted or activated.</summary>
-    public required string Action { get; init; }
-
-    /// <summary>The subject after the change, or null if it was deleted.</summary>
-    public JsonElement? Body { get; init; }
-
-    /// <summary>The person, API key or service component that made the change.</summary>
-    public required string ChangedBy { get; init; }
-
-    public required DateTimeOffset ChangedAt { get; init; }
-}

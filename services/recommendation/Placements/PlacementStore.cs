@@ -140,18 +140,3 @@ internal sealed class PlacementStore(NpgsqlDataSource database, ChangeStore chan
         }
     }
 }
-
-/// <summary>A placement with its version and who set it.</summary>
-internal sealed record StoredPlacement
-{
-    public required string Name { get; init; }
-
-    /// <summary>The version, which increases with every change.</summary>
-    public required int Version { get; init; }
-
-    public required PlacementSettings Settings { get; init; }
-
-    public required string ChangedBy { get; init; }
-
-    public required DateTimeOffset ChangedAt { get; init; }
-}

@@ -1,7 +1,7 @@
 using Ecom.OnlineState;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Visitors;
-using Generation = Ecom.Recommendation.Lists.Generation;
+using Generation = Ecom.Api.Recommendation.Generation;
 
 namespace Ecom.Recommendation.Refresh;
 

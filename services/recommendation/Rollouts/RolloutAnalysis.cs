@@ -11,14 +11,11 @@ namespace Ecom.Recommendation.Rollouts;
 /// </remarks>
 internal static class RolloutAnalysis
 {
-    /// <summary>The maximum probability that an equally good version is rolled back.</summary>
-    public const double FalseAlarmRate = 0.01;
-
     /// <summary>The maximum probability that a version with the loss to detect passes the test.</summary>
     public const double FalsePassRate = 0.05;
 
     // Only half of the stated rate is used, because visitors are not quite independent.
-    private const double RollbackRatio = 2 / FalseAlarmRate;
+    private const double RollbackRatio = 2 / Rollout.MaxFalseAlarmRate;
 
     // The 80% quantile of the normal distribution.
     private const double PowerQuantile = 0.8416;
@@ -75,18 +72,23 @@ internal static class RolloutAnalysis
     public static long GetRequiredClicked(double share, double loss)
     {
         // The log-likelihood ratio is a random walk. This solves n * mean - sqrt(n) * spread = threshold.
-        var lowered = share * (1 - loss) / (1 - (share * loss));
-        var mean = (lowered * Math.Log(1 - loss)) - Math.Log(1 - (share * loss));
-        var spread = -PowerQuantile * Math.Log(1 - loss) * Math.Sqrt(lowered * (1 - lowered));
+        var (keptByVersion, keptOverall) = (1 - loss, 1 - (share * loss));
+        var clickShare = share * keptByVersion / keptOverall;
+        var mean = (clickShare * Math.Log(keptByVersion)) - Math.Log(keptOverall);
+        var spread = -PowerQuantile * Math.Log(keptByVersion) * Math.Sqrt(clickShare * (1 - clickShare));
         var threshold = Math.Log(2 * RollbackRatio);
-        var root = (spread + Math.Sqrt((spread * spread) + (4 * mean * threshold))) / (2 * mean);
+        var discriminant = (spread * spread) + (4 * mean * threshold);
+        var root = (spread + Math.Sqrt(discriminant)) / (2 * mean);
         return (long)Math.Ceiling(root * root);
     }
 
     // How much more likely the clicks are with this loss than without any.
-    private static double GetLikelihoodRatio(Rollout rollout, double loss) => Math.Exp(
-        (rollout.Clicked * Math.Log(1 - loss))
-        - ((rollout.Clicked + rollout.PreviousClicked) * Math.Log(1 - (rollout.Share * loss))));
+    private static double GetLikelihoodRatio(Rollout rollout, double loss)
+    {
+        var (keptByVersion, keptOverall) = (1 - loss, 1 - (rollout.Share * loss));
+        var allClicked = rollout.Clicked + rollout.PreviousClicked;
+        return Math.Exp((rollout.Clicked * Math.Log(keptByVersion)) - (allClicked * Math.Log(keptOverall)));
+    }
 
     private static string Compare(Rollout one) =>
         Invariant($"{one.ClickRate ?? 0:0.0%} of {one.Visitors:N0} visitors clicked with version {one.Version}, and ")

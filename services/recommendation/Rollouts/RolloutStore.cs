@@ -6,7 +6,7 @@ using Ecom.Recommendation.Lists;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
-using static Ecom.Recommendation.Rollouts.RolloutStates;
+using static Ecom.Api.Recommendation.RolloutStates;
 
 namespace Ecom.Recommendation.Rollouts;
 

@@ -78,7 +78,7 @@ internal static class BatchEndpoints
                 Items = Array.Empty<object>(),
                 Model = (object?)null,
                 Degraded = false,
-                Error = PlacementError.From(entry.Problem),
+                Error = ToError(entry.Problem),
             };
             JsonSerializer.Serialize(json, failure, JsonSerializerOptions.Web);
         }
@@ -90,6 +90,9 @@ internal static class BatchEndpoints
     }
 
     private sealed record Entry(string Placement, RecommendationRequest? Request, ProblemDetails? Problem);
+
+    private static PlacementError ToError(ProblemDetails problem) =>
+        new(problem.Status!.Value, problem.Title!, problem.Detail, (problem as HttpValidationProblemDetails)?.Errors);
 }
 
 /// <summary>The placements of one page.</summary>
@@ -156,14 +159,3 @@ internal sealed record BatchRequest
 /// <summary>The recommendations for several placements.</summary>
 /// <param name="Results">One response for each placement, in the order of the request.</param>
 internal sealed record RecommendationBatch(IReadOnlyList<RecommendationResponse> Results);
-
-/// <summary>The error that a placement would have had as a request of its own.</summary>
-/// <param name="Status">The HTTP status.</param>
-/// <param name="Title">A summary.</param>
-/// <param name="Detail">An explanation, or null.</param>
-/// <param name="Errors">The messages for each invalid parameter, or null.</param>
-internal sealed record PlacementError(int Status, string Title, string? Detail, IDictionary<string, string[]>? Errors)
-{
-    public static PlacementError From(ProblemDetails problem) =>
-        new(problem.Status!.Value, problem.Title!, problem.Detail, (problem as HttpValidationProblemDetails)?.Errors);
-}

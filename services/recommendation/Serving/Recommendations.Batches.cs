@@ -76,8 +76,10 @@ internal sealed partial class Recommendations
             requests.Select((request, at) => lists.ReadAsync(model, visitors[at], GetSeeds(model, request)).AsTask()));
 
         bool IsOutdated(VisitorValues one) =>
-            !one.IsUnavailable && (!new VisitorActivity(one.State).IsComplete
-                || (model is not null && new CompactList(one.List).Sequence < new VisitorState(one.State).Sequence));
+            !one.IsUnavailable && (!new VisitorActivity(one.State).IsComplete || IsListBehind(one));
+
+        bool IsListBehind(VisitorValues one) =>
+            model is not null && new CompactList(one.List).Sequence < new VisitorState(one.State).Sequence;
     }
 
     // Few products have enough evidence, and an earlier list of similar products would usually take them all.

@@ -58,6 +58,9 @@ internal sealed partial class Recommendations
         var found = FindLists(product.Group, request, retrieval, model);
         AddRetrieved(found, candidates, place, retrieval.State);
         AppliedRule[] rules = [.. request.Rules.Explain(new RuleCandidate(product.Id, facts.Master), isKnown, now)];
+        var isHiddenByRule = place >= 0 && rules.Any(rule => rule.Effect == "exclude");
+        var whyNotSelected = position >= 0 ? "other_variant" : "outranked";
+        var whyNoCandidate = found.Count == 0 ? "not_listed" : "not_reached";
         return new Explanation
         {
             ProductId = product.Id,
@@ -71,10 +74,9 @@ internal sealed partial class Recommendations
             ShownVariant = position >= 0 && !isShown ? chosen!.Id : null,
             NotShownBecause = isShown ? null
                 : request.IsInControlGroup ? "control_group"
-                : place >= 0 && rules.Any(rule => rule.Effect == "exclude") ? "rule"
+                : isHiddenByRule ? "rule"
                 : chosen == product ? "outranked"
-                : place >= 0 ? GetCode(exclusion) ?? (position >= 0 ? "other_variant" : "outranked")
-                : GetCode(exclusion) ?? (found.Count == 0 ? "not_listed" : "not_reached"),
+                : GetCode(exclusion) ?? (place >= 0 ? whyNotSelected : whyNoCandidate),
             Lists = found,
             Exclusion = GetCode(exclusion),
             Ranking = place < 0
@@ -117,7 +119,7 @@ internal sealed partial class Recommendations
         {
             var list = Array.FindAll(candidates.Items.ToArray(), one => one.Source == item.Source);
             var at = list.Count(one => one.Relevance > item.Relevance);
-            found.Insert(0, SourceList.Create(
+            found.Insert(0, SourceLists.Create(
                 item.Product, item.Source, at, list.Length, item.Score, item.Because, state, kind: item.Reason));
         }
     }
@@ -166,7 +168,7 @@ internal sealed partial class Recommendations
 
         if (!request.Placement.IsClosed && Array.IndexOf(catalogue.Groups, product) is var at and >= 0)
         {
-            found.Add(SourceList.Create(
+            found.Add(SourceLists.Create(
                 product,
                 ListSource.Catalogue,
                 at,
@@ -193,7 +195,7 @@ internal sealed partial class Recommendations
             if (model!.Products[list.ProductAt(at)].Group == product)
             {
                 because ??= list.ReasonAt(at) is var reason and >= 0 ? model.Products[reason] : null;
-                found.Add(SourceList.Create(product, source, at, list.Count, list.ScoreAt(at), because, state));
+                found.Add(SourceLists.Create(product, source, at, list.Count, list.ScoreAt(at), because, state));
                 return;
             }
         }
@@ -220,7 +222,7 @@ internal sealed partial class Recommendations
         var list = coPurchases.GetPartners(anchor);
         if (Array.FindIndex(list, pair => pair.Product.Group == product) is var at and >= 0)
         {
-            found.Add(SourceList.Create(
+            found.Add(SourceLists.Create(
                 product,
                 ListSource.BoughtTogether,
                 at,
@@ -244,7 +246,7 @@ internal sealed partial class Recommendations
         // The popular list ends with products that had no demand.
         if (Array.FindIndex(list, item => item.Product.Group == product && item.Score > 0) is var at and >= 0)
         {
-            found.Add(SourceList.Create(
+            found.Add(SourceLists.Create(
                 product, source, at, list.Length, list[at].Score, because, state, segment: segment));
         }
     }

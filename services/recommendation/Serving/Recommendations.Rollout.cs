@@ -1,6 +1,7 @@
 using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Requests;
+using Ecom.Recommendation.Rollouts;
 
 namespace Ecom.Recommendation.Serving;
 

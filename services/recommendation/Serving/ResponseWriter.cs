@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using Ecom.Recommendation.Cards;
-using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;

@@ -66,8 +66,9 @@ internal sealed class CurrentSettings(
     private async Task LoadAsync(CancellationToken cancellation)
     {
         var newest = await changes.ReadNewestAsync(cancellation);
-        if (newest == _now.Change
-            && (!_now.SelectsProducts || (_sawProducts && clock.GetElapsedTime(_compiledAt) < _recompileInterval)))
+        var hasFreshProducts = _sawProducts && clock.GetElapsedTime(_compiledAt) < _recompileInterval;
+        var needsProducts = _now.SelectsProducts && !hasFreshProducts;
+        if (newest == _now.Change && !needsProducts)
         {
             return;
         }

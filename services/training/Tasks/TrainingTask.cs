@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
-using Ecom.Recommendation.Placements;
+using Ecom.Api.Recommendation;
 using Ecom.Recommendation.Products;
 
 namespace Ecom.Training.Tasks;

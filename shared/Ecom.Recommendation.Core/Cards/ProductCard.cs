@@ -66,10 +66,13 @@ internal sealed class ProductCard
     {
         var members = product.Group.Members;
         ref var slot = ref _cache[product.Number % _cache.Length];
-        return slot is { } card && card._product == product && (offer is null || ReferenceEquals(card._offer, offer))
-            && ReferenceEquals(card._master, facts.Master) && card._members == members
-                ? card
-                : slot = new ProductCard(product, facts.Master, offer, members);
+        return slot is { } card && card._product == product && HasOffer(card) && IsCurrent(card)
+            ? card
+            : slot = new ProductCard(product, facts.Master, offer, members);
+
+        bool HasOffer(ProductCard one) => offer is null || ReferenceEquals(one._offer, offer);
+
+        bool IsCurrent(ProductCard one) => ReferenceEquals(one._master, facts.Master) && one._members == members;
     }
 
     /// <summary>Escapes text for a JSON string, including the characters of HTML markup.</summary>

@@ -158,15 +158,3 @@ internal sealed class FilterExpression
         Expression Visit(Expression child) => Rewrite(child, schema);
     }
 }
-
-/// <summary>Why a filter is invalid.</summary>
-/// <param name="Code">A stable code, such as syntax, type, unknown-feature, too-expensive or confidential.</param>
-/// <param name="Message">What is wrong, and how to correct it.</param>
-/// <param name="Line">The line of the error in the expression, starting at 1.</param>
-/// <param name="Column">The column of the error, starting at 1.</param>
-internal sealed record FilterError(string Code, string Message, int Line = 1, int Column = 1)
-{
-    public static FilterError From(Diagnostic error) => new(error.Code, error.Message, error.Line, error.Column);
-
-    public override string ToString() => $"Line {Line}, column {Column}: {Message}";
-}

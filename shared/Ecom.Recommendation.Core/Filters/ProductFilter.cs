@@ -38,9 +38,12 @@ internal sealed record ProductFilter
     public bool UsesPage => Expression is { UsesPage: true } || PlacementExpression is { UsesPage: true };
 
     /// <summary>Whether <see cref="Relax"/> drops any condition.</summary>
-    public bool CanRelax => Error is null
-        && (Categories.Count + Brands.Count + Attributes.Count > 0 || (PriceMin ?? PriceMax) is not null
-            || (IsExpressionOptional && Expression is not null));
+    public bool CanRelax => Error is null && (HasParameters || HasOptionalExpression);
+
+    private bool HasParameters =>
+        Categories.Count + Brands.Count + Attributes.Count > 0 || (PriceMin ?? PriceMax) is not null;
+
+    private bool HasOptionalExpression => IsExpressionOptional && Expression is not null;
 
     /// <summary>Returns the conditions that hold even if too few products match, or null if there are none.</summary>
     public ProductFilter? Relax()
@@ -83,12 +86,18 @@ internal sealed record ProductFilter
     /// <summary>Returns whether a product matches. A product that is missing a filtered field does not match.</summary>
     public bool Matches(ProductFacts facts) =>
         Error is null && facts.Master is { } master
-        && (Categories.Count == 0 || master.IsInAny(Categories))
+        && MatchesLists(master) && MatchesPrice(master) && MatchesExpressions(master);
+
+    private bool MatchesLists(CatalogueProduct master) =>
+        (Categories.Count == 0 || master.IsInAny(Categories))
         && (Brands.Count == 0 || MatchesBrand(master.Brand))
-        && (Attributes.Count == 0 || HasAttributes(master.Attributes))
-        && (PriceMin is null || master.Price >= PriceMin)
-        && (PriceMax is null || master.Price <= PriceMax)
-        && (Expression?.Matches(new(master, Page)) ?? true)
+        && (Attributes.Count == 0 || HasAttributes(master.Attributes));
+
+    private bool MatchesPrice(CatalogueProduct master) =>
+        (PriceMin is null || master.Price >= PriceMin) && (PriceMax is null || master.Price <= PriceMax);
+
+    private bool MatchesExpressions(CatalogueProduct master) =>
+        (Expression?.Matches(new(master, Page)) ?? true)
         && (PlacementExpression?.Matches(new(master, Page)) ?? true);
 
     private bool HasAttributes(string[] own)

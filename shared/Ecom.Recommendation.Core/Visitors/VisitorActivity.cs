@@ -133,9 +133,12 @@ internal readonly ref struct VisitorActivity
     }
 
     /// <summary>Returns whether the visitor searched today, or looked at a product in this hour or the last.</summary>
-    public bool IsBrowsing(DateTimeOffset now) => (TermCount > 0 && GetTerm(0).Day == ToDay(now))
-        || (RecentCount > 0 && GetRecent(0) is { ViewRank: > 0 } newest
-            && (ushort)(ToHour(now.UtcDateTime) - newest.Hour) <= 1);
+    public bool IsBrowsing(DateTimeOffset now) => HasSearchedToday(now) || HasJustViewed(now);
+
+    private bool HasSearchedToday(DateTimeOffset now) => TermCount > 0 && GetTerm(0).Day == ToDay(now);
+
+    private bool HasJustViewed(DateTimeOffset now) => RecentCount > 0 && GetRecent(0) is { ViewRank: > 0 } newest
+        && (ushort)(ToHour(now.UtcDateTime) - newest.Hour) <= 1;
 
     /// <summary>Returns the number of an hour, which starts again after about seven years.</summary>
     public static ushort ToHour(DateTime time) => (ushort)(time.Ticks / TimeSpan.TicksPerHour);

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Ecom.Analytics.Changes;
 using Ecom.Analytics.Messages;
+using Ecom.Api.Analytics;
 using Ecom.Contracts.Behaviour;
 using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Http;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Analytics.Changes;
+using Ecom.Api.Analytics;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.Simulator.Fashion;
 using Xunit;

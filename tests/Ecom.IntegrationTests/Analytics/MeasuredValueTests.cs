@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Dapper;
-using Ecom.Analytics.Value;
+using Ecom.Api.Analytics;
 using Ecom.Contracts.Behaviour;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.IntegrationTests.Profiling;

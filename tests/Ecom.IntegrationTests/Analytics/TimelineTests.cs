@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Ecom.Analytics.Timeline;
+using Ecom.Api.Analytics;
 using Ecom.Contracts.Behaviour;
 using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Http;

@@ -1,5 +1,5 @@
 using System.Net.Http.Json;
-using Ecom.Analytics.Value;
+using Ecom.Api.Analytics;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
 

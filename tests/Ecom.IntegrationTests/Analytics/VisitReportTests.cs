@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Ecom.Analytics.Funnel;
 using Ecom.Analytics.ProductReports;
+using Ecom.Api.Analytics;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Hosting.Keys;

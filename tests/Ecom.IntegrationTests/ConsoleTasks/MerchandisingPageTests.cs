@@ -244,7 +244,7 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await Eventually.BeTrueAsync(async () =>
             (await Api.GetAsync(Service, "/v1/metrics/placements")).AsArray().Any(day => (long)day!["revenue"]! > 0));
         await using var tab = await Shop.OpenAsync(Roles.Viewer, "/recommendations/results");
-        await tab.SeeAsync("Credited revenue by day");
+        await tab.SeeAsync("Credited sales by day");
         await tab.CheckLayoutAsync("recommendation-results");
 
         await tab.Link("Home", tab.Card("By placement")).ClickAsync();

@@ -24,23 +24,32 @@ public sealed partial class ValuePageTests(DemoShop shop)
             value => columns.All(column => (long?)value[column.ToLowerInvariant()]!["amount"] is not (null or 0)));
         await using var tab = await shop.OpenAsync(Roles.Viewer, "/today");
         var summary = tab.Card("What Ecom earned");
-        await Expect(summary.Locator(".stat > span")).ToHaveTextAsync(columns);
-        await Expect(summary.Locator(".stat > strong")).ToHaveTextAsync([Money(), Money(), Money()]);
+        await Expect(summary.Locator(".stat > span"))
+            .ToHaveTextAsync(["Recommendations", "Experiments", "Audiences and campaigns", "Fraud screening"]);
+        await Expect(summary.Locator(".stat > strong").First).ToHaveTextAsync(Money());
 
         await summary.GetByText("See details").ClickAsync();
 
-        var measured = tab.Card("Experiments and campaigns");
+        var (measured, fraud) = (Row("Experiments"), Row("Fraud screening"));
+        foreach (var row in new[] { Row("Recommendations"), measured, fraud, Row("Sales lost to empty shelves") })
+        {
+            await Expect(row.Locator("summary strong")).ToHaveTextAsync(Money());
+            await Expect(row.Locator("p").First).ToBeHiddenAsync();
+            await row.Locator("summary").ClickAsync();
+        }
+
         await tab.SeeAsync("95% interval", measured.Locator("li", new() { HasText = Experiment }));
-        await tab.SeeAsync("within 7 days", tab.Card("Recommendations"));
-        await tab.SeeAsync("Good orders refused", tab.Card("Fraud screening"));
-        await Expect(tab.Card("Fraud screening").GetByRole(AriaRole.Link)).ToHaveCountAsync(0);
-        await Expect(tab.Card("Sales lost to empty shelves").Locator(".stat > strong")).ToHaveTextAsync(Money());
+        await tab.SeeAsync("Good orders refused", fraud);
+        await Expect(fraud.GetByRole(AriaRole.Link)).ToHaveCountAsync(0);
         await tab.CheckLayoutAsync("value");
 
         await tab.GoToAsync("/sales/value?from=2020-01-01&to=2020-01-31");
         await Expect(measured.Locator("strong")).ToHaveTextAsync("Not measured");
+        await measured.EvaluateAsync("row => row.open = true");
         await measured.GetByRole(AriaRole.Link, new() { Name = "experiment" }).ClickAsync();
         await Expect(tab.Row(Experiment)).ToBeVisibleAsync();
+
+        ILocator Row(string feature) => tab.Page.Locator($"details[aria-label='{feature}']");
     }
 
     [Fact]

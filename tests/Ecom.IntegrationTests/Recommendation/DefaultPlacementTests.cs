@@ -1,10 +1,10 @@
 using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
+using Ecom.Api.Recommendation;
 using Ecom.Contracts.Behaviour;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Lists.Popular;
-using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Replay;

@@ -1,5 +1,6 @@
 using CsCheck;
 using Ecom.Analytics.Changes;
+using Ecom.Api.Analytics;
 
 namespace Ecom.UnitTests.Analytics;
 

@@ -1,4 +1,5 @@
 using Ecom.Analytics.Timeline;
+using Ecom.Api.Analytics;
 
 namespace Ecom.UnitTests.Analytics;
 

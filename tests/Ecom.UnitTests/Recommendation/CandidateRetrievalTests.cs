@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
+using Ecom.Api.Recommendation;
 using Ecom.Recommendation.Filters;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;

@@ -1,3 +1,4 @@
+using Ecom.Api.Recommendation;
 using Ecom.Recommendation.Experiments;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Rules;
@@ -119,22 +120,22 @@ public sealed class ExperimentTests
             Plan = experiment.Plan with { GuardRails = [new GuardRail { Metric = "slowShare", Tolerance = 0.01 }] },
         };
 
-        var results = ExperimentResults.Compute(
+        var results = ExperimentAnalysis.Compute(
             experiment, [Counts(0, 5_000, 300, slow: 10), Counts(1, 5_000, 450, 900)]);
 
         Assert.Equal("arm1", results.Verdict);
         Assert.True(results.Arms[1].Differences["click"].Low > 0);
         Assert.Equal(("arm1", "slowShare"), (results.BrokenGuardRails[0].Arm, results.BrokenGuardRails[0].Metric));
-        Assert.Equal("running", ExperimentResults.Compute(
+        Assert.Equal("running", ExperimentAnalysis.Compute(
             experiment, [Counts(0, 5_000, 300, 0), Counts(1, 5_000, 305, 0)]).Verdict);
-        Assert.Equal("arm0", ExperimentResults.Compute(
+        Assert.Equal("arm0", ExperimentAnalysis.Compute(
             experiment, [Counts(0, 5_000, 450, 0), Counts(1, 5_000, 300, 0)]).Verdict);
     }
 
     [Fact]
     public void Arms_of_the_wrong_size_are_not_compared()
     {
-        var results = ExperimentResults.Compute(
+        var results = ExperimentAnalysis.Compute(
             Create(share: 1, 1, 1), [Counts(0, 5_000, 300, 0), Counts(1, 4_500, 450, 0)]);
 
         Assert.True(results.SampleRatioMismatch);
@@ -144,7 +145,7 @@ public sealed class ExperimentTests
     [Fact]
     public void Too_few_visitors_give_no_interval()
     {
-        var results = ExperimentResults.Compute(Create(share: 1, 1, 1), [Counts(0, 50, 1, 0), Counts(1, 50, 40, 0)]);
+        var results = ExperimentAnalysis.Compute(Create(share: 1, 1, 1), [Counts(0, 50, 1, 0), Counts(1, 50, 40, 0)]);
 
         Assert.Equal("running", results.Verdict);
         Assert.Null(results.Arms[1].Differences["click"].Low);

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Ecom.Api.Recommendation;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Serving;
 

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Text;
+using Ecom.Api.Recommendation;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Requests;

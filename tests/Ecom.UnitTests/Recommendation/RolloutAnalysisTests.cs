@@ -1,3 +1,4 @@
+using Ecom.Api.Recommendation;
 using Ecom.Recommendation.Rollouts;
 using Xunit.Abstractions;
 

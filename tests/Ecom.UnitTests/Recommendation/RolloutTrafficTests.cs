@@ -1,4 +1,4 @@
-using Ecom.Recommendation.Rollouts;
+using Ecom.Api.Recommendation;
 
 namespace Ecom.UnitTests.Recommendation;
 

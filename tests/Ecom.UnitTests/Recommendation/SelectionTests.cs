@@ -1,3 +1,4 @@
+using Ecom.Api.Recommendation;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Serving;

@@ -1,5 +1,6 @@
 using System.Text;
 using Ecom.Algorithms.Recommendation;
+using Ecom.Api.Recommendation;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Merchandising;
 using Ecom.Recommendation.Outcomes;
@@ -138,7 +139,7 @@ public sealed class VariantTests
             };
 
             Assert.Equal(expected, Show(_request with { Rules = rules }, offered: "tee"));
-            Assert.Equal(["cap-red-M", expected], RuleSimulation.Replay(rules, sample, _catalogue, _now).Order());
+            Assert.Equal(["cap-red-M", expected], RuleSimulator.Replay(rules, sample, _catalogue, _now).Order());
         }
     }
 

@@ -1,0 +1,85 @@
+using Ecom.Recommendation.Placements;
+
+namespace Ecom.Recommendation.Rules;
+
+/// <summary>Validates the definition of a rule.</summary>
+internal static class RulePlanValidator
+{
+    private const int MaxValues = 200;
+
+    /// <summary>Returns the validation errors by JSON path.</summary>
+    /// <param name="now">The current time. The rule must expire after it.</param>
+    /// <param name="placements">The names of the existing placements.</param>
+    public static Dictionary<string, string[]> Validate(
+        this RulePlan plan, DateTimeOffset now, IReadOnlyCollection<string> placements)
+    {
+        var errors = new Dictionary<string, string[]>();
+        errors.CheckText("title", plan.Title);
+        errors.CheckText("owner", plan.Owner);
+        if (plan.ExpiresAt is null || plan.ExpiresAt <= now)
+        {
+            errors["expiresAt"] = ["Required, and in the future, so that no rule is forgotten."];
+        }
+
+        foreach (var (index, placement) in (plan.Placements ?? []).Index())
+        {
+            if (!placements.Contains(placement))
+            {
+                var known = string.Join(", ", placements.Order(StringComparer.Ordinal));
+                errors[$"placements[{index}]"] = [$"\"{placement}\" is unknown. One of: {known}."];
+            }
+        }
+
+        var effects = new object?[] { plan.Pin, plan.Boost, plan.Exclude, plan.Promote }
+            .Count(effect => effect is not null);
+        if (effects != 1 || plan.Exclude is false)
+        {
+            errors["$"] = ["Provide exactly one of pin, boost, exclude (true), promote."];
+        }
+
+        errors.CheckRange("pin", plan.Pin, 1, 200);
+        errors.CheckRange("boost", plan.Boost, 0.01, 100);
+        errors.CheckRange("promote", plan.Promote, 0.01, 1);
+        plan.ValidateCondition(errors);
+        return errors;
+    }
+
+    private static void ValidateCondition(this RulePlan plan, Dictionary<string, string[]> errors)
+    {
+        ValidateValues(errors, "when.products", plan.When.Products);
+        ValidateValues(errors, "when.brands", plan.When.Brands);
+        ValidateValues(errors, "when.categories", plan.When.Categories);
+        if (plan.When.PriceFrom > plan.When.PriceTo)
+        {
+            errors["when.priceFrom"] = ["Must not be above when.priceTo."];
+        }
+
+        if (plan.When.StockFrom > plan.When.StockTo)
+        {
+            errors["when.stockFrom"] = ["Must not be above when.stockTo."];
+        }
+
+        if (plan.When.Visitor is not (null or "known" or "anonymous"))
+        {
+            errors["when.visitor"] = ["One of: known, anonymous."];
+        }
+
+        if (plan.When.IsEmpty)
+        {
+            errors["when"] = ["Provide a condition: products, brands, categories, price or stock."];
+        }
+    }
+
+    private static void ValidateValues(Dictionary<string, string[]> errors, string path, IReadOnlyList<string>? values)
+    {
+        if (values is { Count: > MaxValues })
+        {
+            errors[path] = [$"At most {MaxValues}."];
+        }
+
+        foreach (var (index, value) in (values ?? []).Index())
+        {
+            errors.CheckText($"{path}[{index}]", value);
+        }
+    }
+}
