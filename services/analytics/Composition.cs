@@ -67,6 +67,7 @@ internal static class Composition
     public static void MapAnalytics(this WebApplication app)
     {
         app.MapServiceDefaults();
+        app.UseReaderLocale();
         app.MapProductTotals();
         app.MapLogFill();
         app.MapStats();

@@ -71,6 +71,7 @@ internal static class Composition
     {
         app.UseSecurityHeaders();
         app.MapServiceDefaults();
+        app.UseReaderLocale();
         app.UseNotFoundPage();
         app.UseAntiforgery();
         app.MapKeys();

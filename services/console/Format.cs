@@ -5,7 +5,7 @@ using Ecom.Shops.Tables;
 
 namespace Ecom.Console;
 
-/// <summary>Formats values for people: money in the shop's currency, and times in the shop's time zone.</summary>
+/// <summary>Formats values in the reader's locale, with the shop's currency and time zone.</summary>
 public sealed partial class Format(Shop shop, TimeProvider clock)
 {
     /// <summary>Stands for a value that is not known.</summary>
@@ -17,24 +17,27 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
 
     public DateOnly Today => shop.GetDay(clock.GetUtcNow());
 
-    public static string Count(double? value) => value?.ToString("N0", _culture) ?? None;
+    private static Locale Locale => Locale.Current;
+
+    public static string Count(double? value) => value?.ToString("N0", Locale.Numbers) ?? None;
 
     /// <summary>Formats a count with its noun, such as "1 order" or "1,200 orders".</summary>
     public static string Count(long value, string noun, string? plural = null) =>
         $"{Count(value)} {(value == 1 ? noun : plural ?? $"{noun}s")}";
 
-    public static string Number(double? value, int digits = 1) => value?.ToString($"N{digits}", _culture) ?? None;
+    public static string Number(double? value, int digits = 1) =>
+        value?.ToString($"N{digits}", Locale.Numbers) ?? None;
 
     public static string Percent(double? share, int digits = 0) =>
-        share is null ? None : $"{Number(100 * share, digits)}%";
+        share is { } known ? Locale.Percent(known, $"N{digits}") : None;
 
-    public static string Day(DateOnly? day) => day?.ToString("d MMM yyyy", _culture) ?? None;
+    public static string Day(DateOnly? day) => day?.ToString(Locale.DayPattern, _culture) ?? None;
 
-    public static string DayAndMonth(DateOnly? day) => day?.ToString("d MMM", _culture) ?? None;
+    public static string DayAndMonth(DateOnly? day) => day?.ToString(Locale.DayAndMonthPattern, _culture) ?? None;
 
-    public static string Month(DateOnly? day) => day?.ToString("MMM yyyy", _culture) ?? None;
+    public static string Month(DateOnly? day) => day?.ToString(Locale.MonthPattern, _culture) ?? None;
 
-    public static string Exact(double? value) => value?.ToString("#,0.##########", _culture) ?? None;
+    public static string Exact(double? value) => value?.ToString("#,0.##########", Locale.Numbers) ?? None;
 
     public static string Duration(TimeSpan? duration) => duration switch
     {
@@ -55,7 +58,10 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
 
     /// <summary>Formats minor units, such as "£1,200.50" or "CHF 4.50". The default currency is the shop's.</summary>
     public string Money(double? minor, string? currency = null) =>
-        minor is { } amount ? Currencies.Format(amount, currency ?? Currency) : None;
+        minor is { } amount ? Locale.Money(amount, currency ?? Currency) : None;
+
+    /// <summary>Adds the shop's currency to a number that is already text.</summary>
+    public string AddCurrency(string number) => Locale.AddCurrency(number, Currency);
 
     public decimal ToMajor(double minor, string? currency = null) =>
         (decimal)Math.Round(minor) / (decimal)Math.Pow(10, GetDigits(currency));
@@ -71,9 +77,9 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
     public DateTimeOffset GetStart(DateOnly day) =>
         new(day, TimeOnly.MinValue, shop.TimeZone.GetUtcOffset(day.ToDateTime(TimeOnly.MinValue)));
 
-    /// <summary>Formats an instant, such as "3 Mar 2026, 14:05".</summary>
+    /// <summary>Formats an instant, such as "3 Mar 2026, 14:05". The pattern's day follows the locale.</summary>
     public string Time(DateTimeOffset? at, string pattern = "d MMM yyyy, HH:mm") =>
-        at is { } known ? ToLocal(known).ToString(pattern, _culture) : None;
+        at is { } known ? ToLocal(known).ToString(Localize(pattern), _culture) : None;
 
     /// <summary>Formats an instant relative to now, such as "5 min ago" or "in 3 h".</summary>
     public string Ago(DateTimeOffset? at) => (clock.GetUtcNow() - at) switch
@@ -92,9 +98,13 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
         DateOnly day => Day(day),
         TimeSpan duration => Duration(duration),
         bool flag => flag ? "Yes" : "No",
-        int or long or float or double or decimal => string.Create(_culture, $"{value:#,0.##}"),
+        int or long or float or double or decimal => string.Create(Locale.Numbers, $"{value:#,0.##}"),
         _ => Convert.ToString(value, _culture) ?? None,
     };
+
+    private static string Localize(string pattern) => pattern.Contains("yyyy", StringComparison.Ordinal)
+        ? pattern.Replace(Locale.Default.DayPattern, Locale.DayPattern, StringComparison.Ordinal)
+        : pattern.Replace(Locale.Default.DayAndMonthPattern, Locale.DayAndMonthPattern, StringComparison.Ordinal);
 
     [GeneratedRegex(@"[_.\-]+|(?<=[a-z])(?=[A-Z0-9])")]
     private static partial Regex WordBoundary();

@@ -94,6 +94,7 @@ internal static class Composition
     public static void MapForecasting(this WebApplication app)
     {
         app.MapServiceDefaults();
+        app.UseReaderLocale();
         app.MapProductTotals();
         app.MapForecasts();
         app.MapMethods();

@@ -70,8 +70,8 @@ internal sealed class OrderListReader(NpgsqlDataSource database, IOptions<Analyt
             from {(byLine ? Lines : Orders)}
             where s.day between @from::date and @to::date and {selection.Stats.Filters.ToSql("d", arguments)}
                 and coalesce({(selection.Stats.By is { } by ? $"d.{by.Column}" : "null")}, '') = @key
-                and @kind in ('', s.kind) and (@search = '' or strpos(
-                    lower(concat_ws(e'\n', s.order_id, s.refund_id, s.customer_id, s.coupon)), lower(@search)) > 0)
+                and @kind in ('', s.kind) and (@search = '' or search_form(
+                    concat_ws(' ', '#' || s.order_id, s.refund_id, s.customer_id, s.coupon)) {TextSearch.HasAllWords})
             group by s.sale_id
             having {string.Join(" or ", contributes)}
             """;

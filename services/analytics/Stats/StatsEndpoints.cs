@@ -1,5 +1,6 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Ecom.Shops.Cleaning;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Analytics.Stats;
@@ -45,6 +46,12 @@ internal static class StatsEndpoints
         var result = await stats.ReadAsync(
             selection with { Metrics = MetricNotes.AddInputs(selection.Metrics) }, cancellation);
         var groups = table.Arrange(result);
+        if (request.Search is { } search)
+        {
+            var names = await stats.ReadLabelsAsync(selection.By!, groups.Select(group => group.Key), cancellation);
+            groups.RemoveAll(group => !SearchWords.Match($"{group.Key} {names[group.Key]}", search));
+        }
+
         var page = TakePage(groups, request, paging);
         var labels = selection.By is { } by
             ? await stats.ReadLabelsAsync(by, page.Select(group => group.Key), cancellation)

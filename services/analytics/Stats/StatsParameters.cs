@@ -9,6 +9,8 @@ internal sealed class StatsParameters
 {
     public const int MaxLimit = TimeAxis.MaxIntervals;
 
+    private const int MaxSearchLength = 200;
+
     [FromQuery(Name = "metrics")]
     [Description("Metrics from /v1/stats/definitions, separated by commas. The default is net_sales,orders.")]
     public string? Metrics { get; init; }
@@ -24,6 +26,10 @@ internal sealed class StatsParameters
     [FromQuery(Name = "by")]
     [Description("Splits the figures by a dimension from /v1/stats/definitions.")]
     public string? By { get; init; }
+
+    [FromQuery(Name = "search")]
+    [Description("With by, words that a row's label or key must contain. The totals still include all rows.")]
+    public string? Search { get; init; }
 
     [FromQuery(Name = "sort")]
     [Description("One of the requested metrics, key or period. A leading minus sorts in descending order. The default "
@@ -45,6 +51,11 @@ internal sealed class StatsParameters
         if (Format is not (null or CsvFile.Json or CsvFile.Csv))
         {
             throw new BadHttpRequestException("format must be json or csv.");
+        }
+
+        if (Search is not null && (By is null || Search.Length > MaxSearchLength))
+        {
+            throw new BadHttpRequestException($"search needs by, and can have {MaxSearchLength} characters.");
         }
 
         var metrics = Metrics?.Split(',', StringSplitOptions.TrimEntries).Distinct().Select(Metric.Parse);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Ecom.Hosting.Http;
 
 namespace Ecom.Console.Api;
@@ -15,6 +16,8 @@ public sealed record Resource(ServiceApi Api, string Service, string Path)
     public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        Converters = { new JsonStringEnumConverter() },
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(AllowOtherFields),
     };
 
     /// <summary>The reason that goes into the audit record.</summary>
@@ -96,6 +99,15 @@ public sealed record Resource(ServiceApi Api, string Service, string Path)
 
     internal static HttpContent? ToContent(object? body) =>
         body as HttpContent ?? (body is null ? null : JsonContent.Create(body, body.GetType(), options: Json));
+
+    // During a rolling upgrade, a service may have more or fewer fields than the console.
+    private static void AllowOtherFields(JsonTypeInfo type)
+    {
+        foreach (var property in type.Properties)
+        {
+            (property.IsRequired, type.UnmappedMemberHandling) = (false, JsonUnmappedMemberHandling.Skip);
+        }
+    }
 
     private static async Task<T> ReadAsync<T>(HttpResponseMessage response)
     {

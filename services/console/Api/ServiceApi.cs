@@ -2,7 +2,9 @@ using System.Globalization;
 using System.Net;
 using System.Security.Claims;
 using Ecom.Console.Sessions;
+using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Ecom.Shops.Tables;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Components;
 
@@ -139,6 +141,7 @@ public sealed class ServiceApi
         var token = await _tokens.CreateAsync(await _getUser(), resource.Service, cancellation);
         var request = new HttpRequestMessage(method, new Uri($"{address.TrimEnd('/')}/{resource.Path}", _exactPath));
         request.Headers.Add(ConsoleTokens.Header, token);
+        request.Headers.Add(ReaderLocale.Header, Locale.Current.Name);
         if (resource.IsEdit ?? (method == HttpMethod.Put || method == HttpMethod.Patch))
         {
             request.Headers.Add(AuditContext.ReadAtHeader, _readAt.ToString("O", CultureInfo.InvariantCulture));

@@ -17,6 +17,18 @@ internal static class AddressExtensions
         Uri.TryCreate(address, UriKind.Absolute, out var url)
         && (url.Scheme == Uri.UriSchemeHttps || new Uri(navigation.BaseUri).IsBaseOf(url));
 
+    /// <summary>Returns whether an address differs from the page's only in the order and page of its tables.</summary>
+    public static bool OnlyMovesTable(this NavigationManager navigation, string address)
+    {
+        return Split(navigation.Uri).SetEquals(Split(address));
+
+        HashSet<string> Split(string one) =>
+        [
+            .. navigation.ToAbsoluteUri(one).PathAndQuery.Split('?', '&')
+                .Where(part => part.Split('=')[0].Split('-')[^1] is not ("page" or "sort")),
+        ];
+    }
+
     /// <summary>Sets or removes a filter, and returns all tables to their first page.</summary>
     public static void SetQuery(this NavigationManager navigation, string name, string? value) =>
         navigation.NavigateTo(navigation.GetAddress((name, string.IsNullOrWhiteSpace(value) ? null : value.Trim())));

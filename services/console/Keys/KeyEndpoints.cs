@@ -1,6 +1,7 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -65,7 +66,7 @@ internal static class KeyEndpoints
         var keys = (await store.ListAsync(cancellation)).All
             .Where(key => status is null || key.Status == status)
             .Where(key => services || !key.Scopes.Contains(Scopes.Service))
-            .Where(key => $"{key.Name} {key.Id}".Contains(search?.Trim() ?? "", StringComparison.OrdinalIgnoreCase))
+            .Where(key => SearchWords.Match($"{key.Name} {key.Id}", search))
             .ToArray();
         paging.SetTotal(keys.Length);
         return TypedResults.Ok(

@@ -5,7 +5,14 @@ using MudBlazor;
 namespace Ecom.Console.Layout;
 
 /// <summary>An entry of the side bar, with the pages that appear as its tabs.</summary>
-internal sealed record Section(string Title, string Icon, params Tab[] Tabs);
+internal sealed record Section(string Title, string Icon, params Tab[] Tabs)
+{
+    public bool IsTechnical { get; init; }
+
+    /// <summary>Returns whether a user's side bar has it. Links and the search can still lead to its pages.</summary>
+    public bool IsOfferedTo(CurrentUser user) =>
+        IsTechnical ? user.Can(Access.System) || user.Can(Access.Models) : Tabs.Any(tab => user.Can(tab.Access));
+}
 
 /// <summary>A page of a section. Pages below its path, such as those of single items, belong to it.</summary>
 internal sealed record Tab(string Title, string Path, string Access)
@@ -27,7 +34,7 @@ internal static class Sections
         new(
             "Sales",
             Icons.Material.Outlined.BarChart,
-            new("Overview", "/sales", Access.View),
+            new("Sales report", "/sales", Access.View),
             new("Orders", "/sales/orders", Access.View),
             new("What changed", "/sales/changes", Access.View),
             new("What Ecom earned", "/sales/value", Access.View)),
@@ -38,11 +45,11 @@ internal static class Sections
             new("Queue", "/fraud", Access.Fraud),
             new("Payments", "/fraud/payments", Access.Fraud),
             new("Rings", "/fraud/rings", Access.Fraud) { Group = "Payments" },
-            new("Rules", "/fraud/rules", Access.Fraud),
-            new("Lists", "/fraud/lists", Access.Fraud) { Group = "Rules" },
-            new("Counters", "/fraud/counters", Access.Fraud) { Group = "Rules" },
-            new("Clearances", "/fraud/clearances", Access.Fraud) { Group = "Rules" },
-            new("Results", "/fraud/results", Access.Fraud)),
+            new("Fraud rules", "/fraud/rules", Access.Fraud),
+            new("Lists", "/fraud/lists", Access.Fraud) { Group = "Fraud rules" },
+            new("Counters", "/fraud/counters", Access.Fraud) { Group = "Fraud rules" },
+            new("Clearances", "/fraud/clearances", Access.Fraud) { Group = "Fraud rules" },
+            new("Fraud results", "/fraud/results", Access.Fraud)),
 
         new(
             "Planning",
@@ -55,48 +62,44 @@ internal static class Sections
             new("Buying plan", "/stock/buying-plan", Access.View) { Group = "Forecast" },
             new("Accuracy", "/stock/accuracy", Access.View) { Group = "Forecast" },
             new("Calendar", "/stock/calendar", Access.View) { OtherPaths = ["/prices/tests", "/prices/markdowns"] },
-            new("Advice", "/prices", Access.View) { Group = "Prices" },
-            new("Rules", "/prices/rules", Access.View) { Group = "Prices" }),
+            new("Price advice", "/prices", Access.View) { Group = "Prices" },
+            new("Price rules", "/prices/rules", Access.View) { Group = "Prices" }),
 
         new(
             "Customers",
             Icons.Material.Outlined.People,
-            new("Overview", "/customer-reports", Access.View),
+            new("Customer report", "/customer-reports", Access.View),
             new("Customers", "/customers", Access.Customers),
             new("Audiences", "/audiences", Access.View),
             new("Mailings", "/audiences/mailings", Access.Marketing) { Group = "Audiences" },
+            new("Destinations", "/destinations", Access.Marketing) { Group = "Audiences" },
             new("Campaigns", "/campaigns", Access.View)),
+
         new(
             "Recommendations",
             Icons.Material.Outlined.AutoAwesome,
             new("Preview", "/recommendations", Access.Merchandising),
             new("Ranking", "/recommendations/ranking", Access.Merchandising) { Group = "Preview" },
             new("Placements", "/recommendations/placements", Access.View),
-            new("Results", "/recommendations/results", Access.View) { Group = "Placements" },
+            new("Placement results", "/recommendations/results", Access.View) { Group = "Placements" },
             new("Experiments", "/recommendations/experiments", Access.View)),
-
-        new(
-            "Models",
-            Icons.Material.Outlined.Insights,
-            new Tab("Models", "/models", Access.View)),
-
-        new(
-            "Data",
-            Icons.Material.Outlined.Cable,
-            new("Get started", "/connect", Access.System),
-            new("Imports", "/imports", Access.System),
-            new("Connectors", "/connectors", Access.System),
-            new("Destinations", "/destinations", Access.Marketing),
-            new("Data health", "/data-health", Access.System)),
 
         new(
             "System",
             Icons.Material.Outlined.MonitorHeart,
             new("Status", "/system", Access.System),
-            new("Rejected events", "/system/rejected", Access.System),
-            new("Failed messages", "/system/messages", Access.System),
-            new("Metrics", "/system/metrics", Access.System),
-            new("Traces", "/traces", Access.System)),
+            new("Metrics", "/system/metrics", Access.System) { Group = "Status" },
+            new("Traces", "/traces", Access.System) { Group = "Status" },
+            new("Get started", "/connect", Access.System) { Group = "Connections" },
+            new("Imports", "/imports", Access.System) { Group = "Connections" },
+            new("Connectors", "/connectors", Access.System) { Group = "Connections" },
+            new("Data health", "/data-health", Access.System),
+            new("Rejected events", "/system/rejected", Access.System) { Group = "Data health" },
+            new("Failed messages", "/system/messages", Access.System) { Group = "Data health" },
+            new("Models", "/models", Access.View))
+        {
+            IsTechnical = true,
+        },
 
         new(
             "Settings",
@@ -105,12 +108,12 @@ internal static class Sections
             new("People", "/settings/people", Access.Admin),
             new("API keys", "/settings/keys", Access.Admin),
             new("Notifications", "/settings/notifications", Access.Admin),
-            new("Webhooks", "/settings/webhooks", Access.Admin),
+            new("Webhooks", "/settings/webhooks", Access.Admin) { Group = "Notifications" },
             new("Look-ups", "/settings/lookups", Access.Fraud) { Group = "Fraud screening" },
             new("Alert delivery", "/settings/alert-delivery", Access.Fraud) { Group = "Fraud screening" },
             new("Privacy", "/privacy", Access.Privacy),
             new("Legal holds", "/settings/legal-holds", Access.Fraud) { Group = "Privacy" },
-            new("Data retention", "/privacy/retention", Access.Privacy),
+            new("Data retention", "/privacy/retention", Access.Privacy) { Group = "Privacy" },
             new("Audit log", "/settings/audit", Access.Admin)),
     ];
 

@@ -33,7 +33,8 @@ internal sealed class PersonStore(NpgsqlDataSource database, OneTimeLinkStore li
     public async Task<(IReadOnlyList<Person> People, long Total)> ListAsync(
         string search, string? role, string sort, int offset, int limit, CancellationToken cancellation)
     {
-        const string Matches = "strpos(email, @search) > 0 and (@role::text is null or @role = any(roles))";
+        const string Matches =
+            $"search_form(email) {TextSearch.HasAllWords} and (@role::text is null or @role = any(roles))";
         var arguments = new { search = Account.Normalize(search), role, offset, limit, now = clock.GetUtcNow() };
         var people = await database.QueryAsync<Person>(
             $"""

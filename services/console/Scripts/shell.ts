@@ -1,4 +1,4 @@
-// Runs before the page is drawn: the theme, uploads, downloads, keyboard shortcuts and charts.
+// Runs before the page is drawn: the theme, the locale, unsaved forms, uploads, downloads, keyboard shortcuts and charts.
 
 interface DotNetStream {
   arrayBuffer(): Promise<ArrayBuffer>;
@@ -15,9 +15,15 @@ interface EChart {
   dispose(): void;
 }
 
+interface ChartAxis {
+  type?: string;
+  axisLabel?: { template?: string; formatter?: string | ((value: number) => string) };
+}
+
 interface ChartOption {
   legend?: object;
-  yAxis?: { axisLabel?: { template?: string; formatter?: (value: number) => string } };
+  xAxis?: ChartAxis | ChartAxis[];
+  yAxis?: ChartAxis | ChartAxis[];
   tooltip?: { valueFormat?: Intl.NumberFormatOptions; valueFormatter?: (value: unknown) => string };
 }
 
@@ -25,6 +31,8 @@ declare const echarts: {
   init(element: HTMLElement, theme: object, settings: { renderer: "svg" }): EChart;
   getInstanceByDom(element: HTMLElement): EChart | undefined;
 };
+
+document.cookie = `ecom-locale=${encodeURIComponent(navigator.language)}; path=/; samesite=lax`;
 
 const themeKey = "ecom-theme";
 const prefersDark = matchMedia("(prefers-color-scheme: dark)");
@@ -80,6 +88,38 @@ new MutationObserver(() => {
     }
   }
 }).observe(document, { childList: true, subtree: true });
+
+// A form counts its saves in data-saves. It has unsaved work if it was edited since the last one.
+const editedAfter = new WeakMap<HTMLElement, string | undefined>();
+
+function hasUnsavedWork(form: HTMLElement | null): boolean {
+  return form !== null && editedAfter.has(form) && editedAfter.get(form) === form.dataset.saves;
+}
+
+function confirmDiscard(form: HTMLElement | null): boolean {
+  return !hasUnsavedWork(form) || confirm("You have changes that are not saved. Discard them?");
+}
+
+document.addEventListener("input", (edit) => {
+  const form = edit.target instanceof Element && edit.target.closest<HTMLElement>("form[data-saves]");
+  if (form) {
+    editedAfter.set(form, form.dataset.saves);
+  }
+});
+
+addEventListener("beforeunload", (unload) => {
+  if (Array.from(document.forms).some(hasUnsavedWork)) {
+    unload.preventDefault();
+  }
+});
+
+function guardDialog(press: KeyboardEvent): void {
+  if (press.key === "Escape" && !confirmDiscard(document.querySelector(".mud-dialog form"))) {
+    press.stopPropagation();
+  }
+}
+
+addEventListener("keydown", guardDialog, { capture: true });
 
 async function saveFile(name: string, stream: DotNetStream): Promise<void> {
   const link = document.createElement("a");
@@ -175,22 +215,32 @@ function createChart(element: HTMLElement, owner: DotNetObject): EChart {
   return chart;
 }
 
+function formatNumber(value: number, options?: Intl.NumberFormatOptions): string {
+  // Some systems report a language such as "en-US@posix", which Intl rejects.
+  return value.toLocaleString(navigator.language.split("@")[0], { numberingSystem: "latn", ...options });
+}
+
+function formatTicks(axis: ChartAxis): void {
+  const label = (axis.axisLabel ??= {});
+  const [prefix, suffix] = (label.template ?? "").split("{value}");
+  label.formatter ??= (tick) =>
+    [tick < 0 ? "−" : "", prefix, formatNumber(Math.abs(tick), { maximumFractionDigits: 8 }), suffix].join("");
+}
+
 // An option is JSON, so it has no formatter functions, and ECharts escapes every name and value in a tooltip.
 async function drawChart(element: HTMLElement | null, option: string, owner: DotNetObject): Promise<void> {
   await loadChartLibrary();
   if (element?.isConnected) {
     const chart = echarts.getInstanceByDom(element) ?? createChart(element, owner);
     const given = JSON.parse(option) as ChartOption;
-    if (given.tooltip?.valueFormat) {
-      const format = new Intl.NumberFormat("en", given.tooltip.valueFormat);
-      given.tooltip.valueFormatter = (value) => (typeof value === "number" ? format.format(value) : "–");
+    if (given.tooltip) {
+      const options = given.tooltip.valueFormat;
+      given.tooltip.valueFormatter = (value) => [value ?? "–"].flat()
+        .map((one) => (typeof one === "number" ? formatNumber(one, options) : one)).join("  ");
     }
 
-    const label = given.yAxis?.axisLabel;
-    if (label?.template) {
-      const [prefix, suffix] = label.template.split("{value}");
-      label.formatter = (tick) => [tick < 0 ? "−" : "", prefix, Math.abs(tick).toLocaleString("en"), suffix].join("");
-    }
+    [given.xAxis ?? []].flat().filter((axis) => axis.type === "value").forEach(formatTicks);
+    [given.yAxis ?? []].flat().filter((axis) => axis.type !== "category").forEach(formatTicks);
 
     // A theme cannot set the type of legend, and a plain one that wraps runs into the plot.
     const legend = given.legend && { type: "scroll", pageTextStyle: chartText, ...given.legend };
@@ -198,4 +248,4 @@ async function drawChart(element: HTMLElement | null, option: string, owner: Dot
   }
 }
 
-Object.assign(window, { saveFile, printDocument, sliceFile, drawChart });
+Object.assign(window, { saveFile, printDocument, sliceFile, drawChart, confirmDiscard });

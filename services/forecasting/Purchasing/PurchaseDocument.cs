@@ -4,6 +4,7 @@ using System.Xml.Linq;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Shops;
+using Ecom.Shops.Tables;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Purchasing;
@@ -58,8 +59,8 @@ internal sealed class PurchaseDocument(Purchase order, Shop shop)
         ("Description", line => line.Name),
         ("Variant", line => line.Variant),
         ("Quantity", line => line.Units),
-        ("Unit price", line => FormatAmount(line.UnitPrice, "F")),
-        ("Amount", line => FormatAmount(line.Value, "F")),
+        ("Unit price", line => FormatAmount(line.UnitPrice, "F", _culture)),
+        ("Amount", line => FormatAmount(line.Value, "F", _culture)),
         ("Currency", _ => order.Currency),
         ("Delivery date", line => line.ExpectedOn.ToString("O", _culture)),
         ("Received", line => line.ReceivedQuantity),
@@ -83,7 +84,7 @@ internal sealed class PurchaseDocument(Purchase order, Shop shop)
                 Tag(
                     "dl",
                     Fact("Order number", order.Number),
-                    Fact("Order date", FormatDay(shop.GetDay(order.PlacedAt))),
+                    Fact("Order date", Locale.Current.Day(shop.GetDay(order.PlacedAt))),
                     Fact("Currency", order.Currency))),
             Tag(
                 "table",
@@ -118,13 +119,13 @@ internal sealed class PurchaseDocument(Purchase order, Shop shop)
             Tag("p", line.ArticleNumber ?? line.ProductId),
             line.ArticleNumber is null ? null : Tag("small", $"Our ref. {line.ProductId}")),
         Tag("td", Tag("p", line.Name), Tag("small", line.Variant)),
-        Tag("td", FormatDay(line.ExpectedOn)),
+        Tag("td", Locale.Current.Day(line.ExpectedOn)),
         Tag(
             "td",
-            line.Units.ToString("N0", _culture),
+            Locale.Current.Number(line.Units),
             line.Cancelled ? Tag("small", $"{line.Quantity - line.Units} cancelled") : null),
-        Tag("td", FormatAmount(line.UnitPrice, "N") ?? "To confirm"),
-        Tag("td", FormatAmount(line.Value, "N")));
+        Tag("td", ForPeople(line.UnitPrice) ?? "To confirm"),
+        Tag("td", ForPeople(line.Value)));
 
     private XElement GetTotal() => Tag(
         "tr",
@@ -135,12 +136,13 @@ internal sealed class PurchaseDocument(Purchase order, Shop shop)
             new XAttribute("colspan", 2),
             order is { Value: 0, LinesWithoutPrice: > 0 }
                 ? "To confirm"
-                : $"{order.Currency} {FormatAmount(order.Value, "N")}"));
+                : $"{order.Currency} {ForPeople(order.Value)}"));
 
-    private string? FormatAmount(long? minor, string format) => (minor / ExchangeRate.GetScale(order.Currency))
-        ?.ToString($"{format}{ExchangeRate.GetDigits(order.Currency)}", _culture);
+    private string? ForPeople(long? minor) => FormatAmount(minor, "N", Locale.Current.Numbers);
 
-    private static string FormatDay(DateOnly day) => day.ToString("d MMM yyyy", _culture);
+    private string? FormatAmount(long? minor, string format, IFormatProvider numbers) =>
+        (minor / ExchangeRate.GetScale(order.Currency))
+        ?.ToString($"{format}{ExchangeRate.GetDigits(order.Currency)}", numbers);
 
     private static XElement? Section(string title, string? name, string? text) => name is null && text is null
         ? null

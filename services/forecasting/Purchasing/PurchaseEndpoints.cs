@@ -35,7 +35,8 @@ internal static class PurchaseEndpoints
             .WithParameter("number", Key)
             .AlsoProduces<string>("text/html")
             .WithSummary("Returns a purchase order, or its document for the supplier.")
-            .WithDescription("`format=html` returns a printable document, and `format=csv` a CSV file.")
+            .WithDescription("`format=html` returns a printable document, and `format=csv` a CSV file. A header such "
+                + "as `X-Locale: de` chooses the formats of the document's numbers and dates.")
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapPost("/v1/purchasing/preview", PreviewPurchase)
             .WithName(nameof(PreviewPurchase))

@@ -203,14 +203,15 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
     public async Task<FoundEntries> SearchAsync(
         string list, EntrySearch search, string? value, string? spelling, CancellationToken cancellation)
     {
-        const string Matching = """
+        const string Matching = $"""
             from list_entries
             where list = @list
-              and (@Text::text is null or value = @value or strpos(lower(value || ' ' || reason), lower(@Text)) > 0
-                or (spellings is null and value = @spelling) or @Text = any(spellings))
+              and (@search::text is null or value = @value
+                or search_form(concat_ws(' ', value, reason)) {TextSearch.HasAllWords}
+                or (spellings is null and value = @spelling) or @search = any(spellings))
             """;
 
-        var arguments = new { list, search.Text, value, spelling, search.Offset, search.Limit };
+        var arguments = new { list, search = search.Text, value, spelling, search.Offset, search.Limit };
         var order = Sorts.ToSql(search.Sort ?? "-addedAt");
         return new FoundEntries(
             await database.ReadFilteredAsync<ListEntry>(

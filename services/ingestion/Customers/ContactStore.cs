@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Ecom.Import.Tables;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Shops;
+using Ecom.Shops.Cleaning;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Customers;
@@ -143,7 +143,8 @@ internal sealed class ContactStore(
 
     private string[] Hash(string name) =>
     [
-        .. name.Split(' ', '-', ',').Select(word => TextFolding.Fold(word)).Where(word => word.Length > 0)
+        .. SearchWords.Split(name).SelectMany(word => word.Split('-', ','))
+            .Select(word => string.Concat(word.Where(char.IsLetterOrDigit))).Where(word => word.Length > 0)
             .Select(word => personal.Hash(PersonalKind.Name, word)),
     ];
 

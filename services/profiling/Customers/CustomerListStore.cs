@@ -32,7 +32,8 @@ internal sealed class CustomerListStore(NpgsqlDataSource database, Shop shop, Ti
         """;
 
     private const string Found = """
-        (starts_with(p.customer_id, @Search) or p.customer_id = any(@Id || array(
+        (starts_with(p.customer_id, @Search) or starts_with(p.customer_id, search_form(@Search))
+        or p.customer_id = any(@Id || array(
             select coalesce(customer_id, browser_owner(anonymous_id, placed_at)) from orders
             where order_id in (@Search, ltrim(@Search, '#'), '#' || @Search))))
         """;

@@ -20,16 +20,8 @@ public static class Currencies
         ["INR"] = "₹",
     };
 
-    /// <summary>Formats minor units, such as "£1,200.50" or "CHF 4.50".</summary>
-    public static string Format(double minor, string code)
-    {
-        var digits = MinorDigits(code) ?? 2;
-        var major = (decimal)Math.Round(Math.Abs(minor)) / (decimal)Math.Pow(10, digits);
-        return (minor < 0 ? "−" : "") + GetSymbol(code) + major.ToString($"N{digits}", CultureInfo.InvariantCulture);
-    }
-
-    /// <summary>Returns the text before an amount: a symbol such as "£", or else the code and a space.</summary>
-    public static string GetSymbol(string code) => _symbols.GetValueOrDefault(code, $"{code}\u00a0");
+    /// <summary>Returns a symbol such as "£", or else the code.</summary>
+    internal static string GetSymbol(string code) => _symbols.GetValueOrDefault(code, code);
 
     /// <summary>Returns the number of decimal places (2 for GBP, 0 for JPY), or null if the code is unknown.</summary>
     /// <param name="code">Three upper-case letters.</param>

@@ -1,6 +1,6 @@
 namespace Ecom.Storage.Postgres;
 
-/// <summary>The search for words that the lists of products share.</summary>
+/// <summary>The search for words that all lists share.</summary>
 public static class TextSearch
 {
     /// <summary>SQL that follows <c>search_form(text)</c>: the text has every word of <c>@search</c>.</summary>

@@ -57,6 +57,7 @@ public sealed class ConsoleTab : IAsyncDisposable
     private readonly ConcurrentQueue<string> _faults = [];
     private readonly ConcurrentQueue<string> _pictures = [];
     private readonly TestShop _shop;
+    private bool _isReusable;
 
     private ConsoleTab(TestShop shop, IPage page)
     {
@@ -64,6 +65,7 @@ public sealed class ConsoleTab : IAsyncDisposable
         page.Context.WebError += OnError;
         page.Context.Console += OnMessage;
         page.Context.Request += OnRequest;
+        page.Dialog += OnQuestion;
     }
 
     public IPage Page { get; }
@@ -71,23 +73,33 @@ public sealed class ConsoleTab : IAsyncDisposable
     /// <summary>A part of the error messages that do not fail the test.</summary>
     public string? ExpectedFault { get; set; }
 
+    /// <summary>Whether to stay when the page asks about unsaved work.</summary>
+    public bool KeepsWork { get; set; }
+
+    /// <summary>The types of the browser's dialogs so far.</summary>
+    public ConcurrentQueue<string> Questions { get; } = [];
+
     /// <summary>The open dialog.</summary>
     public ILocator Dialog => Page.GetByRole(AriaRole.Dialog);
 
     /// <summary>Opens a tab that is not signed in.</summary>
-    public static async Task<ConsoleTab> OpenAsync(TestShop shop)
+    public static async Task<ConsoleTab> OpenAsync(TestShop shop, string? locale = null)
     {
-        if (!shop.IdlePages.TryPop(out var page))
+        if (locale is not null || !shop.IdlePages.TryPop(out var page))
         {
-            var context = await shop.Browser.NewContextAsync(
-                new() { BaseURL = shop.Console.AbsoluteUri, UserAgent = Ecom.Testing.Browser.UserAgent });
+            var context = await shop.Browser.NewContextAsync(new()
+            {
+                BaseURL = shop.Console.AbsoluteUri,
+                UserAgent = Ecom.Testing.Browser.UserAgent,
+                Locale = locale ?? "en-GB",
+            });
             context.SetDefaultTimeout(TimeoutMilliseconds);
             page = await context.NewPageAsync();
         }
 
         await page.SetViewportSizeAsync(1400, 900);
         await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Light });
-        return new ConsoleTab(shop, page);
+        return new ConsoleTab(shop, page) { _isReusable = locale is null };
     }
 
     /// <summary>Opens a page and waits until its data has loaded.</summary>
@@ -214,7 +226,9 @@ public sealed class ConsoleTab : IAsyncDisposable
         context.WebError -= OnError;
         context.Console -= OnMessage;
         context.Request -= OnRequest;
-        if (context.Pages.Count == 1 && _shop.Console.IsBaseOf(new Uri(Page.Url)) && await IsStorageEmptyAsync())
+        Page.Dialog -= OnQuestion;
+        if (_isReusable && context.Pages.Count == 1 && _shop.Console.IsBaseOf(new Uri(Page.Url))
+            && await IsStorageEmptyAsync())
         {
             await Page.GotoAsync("about:blank");
             await context.ClearCookiesAsync();
@@ -231,6 +245,12 @@ public sealed class ConsoleTab : IAsyncDisposable
     {
         var entries = await Page.WaitForFunctionAsync("() => String(localStorage.length + sessionStorage.length)");
         return await entries.JsonValueAsync<string>() == "0";
+    }
+
+    private void OnQuestion(object? sender, IDialog question)
+    {
+        _ = KeepsWork ? question.DismissAsync() : question.AcceptAsync();
+        Questions.Enqueue(question.Type);
     }
 
     private void OnError(object? sender, IWebError error) => _faults.Enqueue(error.Error);

@@ -1,4 +1,5 @@
 using Ecom.Hosting.Keys;
+using Ecom.Testing;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
 
@@ -27,6 +28,58 @@ public sealed class InputTests(DemoShop shop)
 
         var orders = await shop.As(Roles.Planner).GetAsync("forecasting", "/v1/purchase-orders?productId=p-0002");
         Assert.Contains((17, 480), orders.AsArray().Select(one => ((int)one!["quantity"]!, (int?)one["unitCost"])));
+    }
+
+    [Fact]
+    public async Task A_German_reader_types_sees_and_prints_German_formats()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/products/p-0003", locale: "de-DE");
+        await tab.Button("New order").ClickAsync();
+        await tab.FillAsync("Quantity", "2", tab.Dialog);
+        await tab.FillAsync("Unit price", "1.299,05", tab.Dialog);
+        await tab.SubmitAsync();
+
+        await tab.GoToAsync("/stock/orders?search=p-0003");
+        await tab.Row("2.598,10 £").Locator("a[href^='/stock/orders/']").ClickAsync();
+
+        var document = await tab.DownloadAsync(tab.Button("Download order"));
+        Assert.Contains("GBP 2.598,10", document, StringComparison.Ordinal);
+        Assert.Matches(@"<dd>\d\d\.\d\d\.\d{4}</dd>", document);
+        Assert.Contains(",2598.10,", await tab.DownloadAsync(tab.Button("Download CSV")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_link_or_a_reload_asks_before_it_discards_typed_work()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules/large_order_from_new_customer?edit=1");
+        tab.KeepsWork = true;
+        await tab.FillAsync("Condition", "is_night == 1");
+
+        await tab.Link("Payments").ClickAsync();
+        await Eventually.BeTrueAsync(() => Task.FromResult(tab.Questions.Count == 1));
+        await tab.Page.EvaluateAsync("setTimeout(() => location.reload())");
+        await Eventually.BeTrueAsync(() => Task.FromResult(tab.Questions.Count == 2));
+        await Expect(tab.Page.Locator("textarea").First).ToHaveValueAsync("is_night == 1");
+
+        tab.KeepsWork = false;
+        await tab.Link("Payments").ClickAsync();
+        await Expect(tab.Page.Locator("h1")).ToHaveTextAsync("Payments");
+        Assert.Equal(["confirm", "beforeunload", "confirm"], tab.Questions);
+    }
+
+    [Fact]
+    public async Task Escape_asks_before_it_closes_a_dialog_with_typed_work()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/suppliers");
+        tab.KeepsWork = true;
+        await tab.Button("New supplier").ClickAsync();
+        await tab.FillAsync("Name", "Half typed", tab.Dialog);
+
+        await tab.Dialog.Locator("input").First.PressAsync("Escape");
+        await tab.Button("Cancel", tab.Dialog).ClickAsync();
+
+        await Expect(tab.Dialog).ToHaveCountAsync(0);
+        Assert.Equal(["confirm"], tab.Questions);
     }
 
     [Fact]

@@ -1,4 +1,6 @@
 using Ecom.Hosting.Keys;
+using Ecom.Shops.Cleaning;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.ConsoleTasks.StockedProducts;
@@ -21,6 +23,18 @@ public sealed class ProductSearchTests(DemoShop shop)
     ];
 
     private static readonly string[] _missed = ["dunmore kettle", "西湖红茶", "r_dio", "dun%radio", "\\"];
+
+    [Fact]
+    public async Task The_database_and_the_lists_in_memory_split_a_search_into_the_same_words()
+    {
+        foreach (var search in _found.Except(["100%"]).Concat(["ｶﾞﾗｽ", "ΟΔΟΣ", "Nguyễn O’Neil", "İstanbul 한국"]))
+        {
+            var patterns = await shop.ConsoleDatabase.QueryAsync<string>(
+                "select unnest(console.search_patterns(@search))", new { search }, default);
+
+            Assert.Equal(patterns, SearchWords.Split(search).Select(word => $"%{word}%"));
+        }
+    }
 
     [Fact]
     public async Task The_same_words_find_a_product_in_the_catalogue_and_in_every_planning_list()

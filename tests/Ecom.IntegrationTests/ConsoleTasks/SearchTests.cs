@@ -50,6 +50,23 @@ public sealed class SearchTests(DemoShop shop)
         await tab.SeeAsync("your role does not include them");
     }
 
+    [Fact]
+    public async Task Pages_orders_and_rows_of_the_sales_report_are_found_by_their_words()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Admin, "/search?q=ＺＯＮＥ+time");
+        await Expect(tab.Card("Pages").Locator("a")).ToHaveTextAsync(["Settings › Shop"]);
+
+        await SearchAsync(tab, "1010 DÉMO");
+        await tab.SeeAsync("demo-1010", tab.Card("Orders"));
+
+        var best = (await shop.As(Roles.Viewer).GetAsync("analytics", "/v1/stats?by=product"))["rows"]![0]!;
+        var words = $"{best["key"]} {best["label"]}".ToUpperInvariant().Split(' ').Reverse();
+        await tab.GoToAsync("/sales");
+        await tab.FillAsync("Search", string.Join(' ', words), tab.Card("Products"));
+        await Expect(tab.Card("Products").Locator("tbody tr")).ToHaveCountAsync(1);
+        await tab.SeeAsync($"{best["label"]}", tab.Card("Products"));
+    }
+
     private static async Task SearchAsync(ConsoleTab tab, string text)
     {
         var box = tab.Page.GetByLabel("Search everything");

@@ -11,12 +11,11 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 public sealed class ShellTests(DemoShop shop)
 {
     [Theory]
-    [InlineData(Roles.Viewer, "/today", "Planning Customers Recommendations Models")]
-    [InlineData(Roles.Fraud, "/fraud", "Fraud Planning Customers Recommendations Models Settings")]
-    [InlineData(Roles.Ops, "/system", "Planning Customers Recommendations Models Data System Settings")]
-    [InlineData(Roles.Marketer, "/customer-reports", "Planning Customers Recommendations Models Data")]
-    [InlineData(
-        Roles.Admin, "/today", "Fraud Planning Customers Recommendations Models Data System Settings")]
+    [InlineData(Roles.Viewer, "/today", "Planning Customers Recommendations")]
+    [InlineData(Roles.Fraud, "/fraud", "Fraud Planning Customers Recommendations Settings")]
+    [InlineData(Roles.Ops, "/system", "Planning Customers Recommendations System Settings")]
+    [InlineData(Roles.Marketer, "/customer-reports", "Planning Customers Recommendations")]
+    [InlineData(Roles.Admin, "/today", "Fraud Planning Customers Recommendations System Settings")]
     public async Task A_role_starts_on_its_page_and_sees_only_its_sections(string role, string start, string sections)
     {
         await using var tab = await shop.OpenAsync(role, "/");
@@ -56,7 +55,7 @@ public sealed class ShellTests(DemoShop shop)
 
         await tab.Page.GetByRole(AriaRole.Button, new() { Name = "Switch between light and dark" }).ClickAsync();
         await tab.Page.GetByRole(AriaRole.Button, new() { Name = "Menu" }).ClickAsync();
-        await tab.Page.Locator(".side").GetByText("Models").ClickAsync();
+        await tab.Page.Locator(".side").GetByText("Sales").ClickAsync();
 
         await Expect(tab.Page.Locator(".side")).ToBeHiddenAsync();
         await tab.GoToAsync("/not-found");

@@ -93,11 +93,11 @@ public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLi
         ServiceEnvironment.GetAddress(Instance, ServiceDefinition.All.Single(one => one.Name == service));
 
     /// <summary>Opens a page as a person with one role. The number tells two people with that role apart.</summary>
-    public async Task<ConsoleTab> OpenAsync(string role, string path, int number = 1)
+    public async Task<ConsoleTab> OpenAsync(string role, string path, int number = 1, string? locale = null)
     {
         var name = GetName(role, number);
         var cookies = await _signIns.GetOrAdd(name, _ => new(() => SignInAsync(role, name))).Value;
-        var tab = await ConsoleTab.OpenAsync(this);
+        var tab = await ConsoleTab.OpenAsync(this, locale);
         await tab.Page.Context.AddCookiesAsync(cookies);
         await tab.GoToAsync(path);
         return tab;

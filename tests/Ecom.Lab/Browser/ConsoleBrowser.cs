@@ -30,6 +30,7 @@ internal sealed class ConsoleBrowser(IPlaywright playwright, IBrowserContext con
         });
         var context = await browser.NewContextAsync(new()
         {
+            Locale = "en-GB",
             BaseURL = link.GetLeftPart(UriPartial.Authority),
             IgnoreHTTPSErrors = proxyPort is not null,
             ViewportSize = new() { Width = 1400, Height = 900 },

@@ -1,5 +1,6 @@
 using Ecom.Console.Components;
 using Ecom.Console.Fraud.Rules;
+using Ecom.Shops.Tables;
 
 namespace Ecom.UnitTests.Console;
 
@@ -15,6 +16,24 @@ public sealed class TypedNumberTests
     [InlineData("1e3", null)]
     public void A_number_is_read_only_if_it_has_one_meaning(string text, double? expected) =>
         Assert.Equal((decimal?)expected, TypedNumber.Parse(text));
+
+    [Theory]
+    [InlineData("de", "1.299,00", 2, 1299.0)]
+    [InlineData("de", "1.299", 0, 1299.0)]
+    [InlineData("de", "1.175", null, null)]
+    [InlineData("de", "1,175", null, 1.175)]
+    [InlineData("de", "4.80", 2, 4.8)]
+    [InlineData("de", "1,299.00", 2, null)]
+    [InlineData("fr", "1 299,5", 2, 1299.5)]
+    [InlineData("de-CH", "1’299.50", 2, 1299.5)]
+    [InlineData("en-IN", "12,34,567", 0, 1234567.0)]
+    [InlineData("en", "1,299,50", 2, null)]
+    public void A_number_may_be_grouped_as_its_reader_does(string tag, string text, int? digits, double? expected)
+    {
+        Locale.Current = Locale.Find(tag);
+
+        Assert.Equal((decimal?)expected, TypedNumber.Parse(text, digits));
+    }
 
     [Theory]
     [InlineData("amount > 300.50", "300.50")]

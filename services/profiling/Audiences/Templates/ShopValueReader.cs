@@ -85,7 +85,7 @@ internal sealed class ShopValueReader(NpgsqlDataSource database, Shop shop, Time
         var sql = $"""
             select value, min(label) as label
             from ({string.Join(" union all ", kinds.Select(kind => $"({_sources[kind]})"))}) known (value, label)
-            where value <> '' and strpos(lower(concat_ws(' ', value, label)), lower(@search)) > 0
+            where value <> '' and search_form(concat_ws(' ', value, label)) {TextSearch.HasAllWords}
             group by value order by 2 nulls first, 1 limit 200
             """;
 
