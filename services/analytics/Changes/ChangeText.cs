@@ -6,11 +6,11 @@ namespace Ecom.Analytics.Changes;
 /// <summary>Describes changes in plain sentences.</summary>
 internal sealed class ChangeText(ShopHistory history, string currency)
 {
-    public static string Format(DateOnly day) => day.ToString("d MMM yyyy", CultureInfo.InvariantCulture);
+    public static string Format(DateOnly day) => Locale.Current.Day(day);
 
-    public static string Count(double value) => value.ToString("N0", CultureInfo.InvariantCulture);
+    public static string Count(double value) => Locale.Current.Number(value);
 
-    public static string Percent(double share) => Math.Abs(share).ToString("0.#%", CultureInfo.InvariantCulture);
+    public static string Percent(double share) => Locale.Current.Percent(Math.Abs(share));
 
     public string Summarise(string verdict)
     {
@@ -73,7 +73,7 @@ internal sealed class ChangeText(ShopHistory history, string currency)
 
     private static string Verb(double change) => change < 0 ? "fell" : "rose";
 
-    private string Money(double minor) => Currencies.Format(minor, currency);
+    private string Money(double minor) => Locale.Current.Money(minor, currency);
 
     private string Move(Slice slice, Func<Sums, double> get, Func<double, string> format)
     {

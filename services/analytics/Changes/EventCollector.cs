@@ -127,7 +127,7 @@ internal sealed class EventCollector(PeerClient peers, HistoryReader histories, 
         }
 
         var text = $"Fraud screening held or blocked {ChangeText.Count(after.Count)} purchases worth "
-            + $"{Currencies.Format(after.Amount, shop.BaseCurrency)}, up from {ChangeText.Count(before.Count)}.";
+            + $"{Locale.Current.Money(after.Amount, shop.BaseCurrency)}, up from {ChangeText.Count(before.Count)}.";
         return new([new(ChangeKinds.BlockedPayments, null, text)]);
 
         Task<PeerResult<Stopped>> ReadAsync(Period period) => peers.GetAsync<Stopped>(

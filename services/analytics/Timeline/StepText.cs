@@ -119,7 +119,7 @@ internal sealed class StepText(string currency, IReadOnlyDictionary<string, stri
     [
         (payment.ModelVersion is null ? "The rules" : $"The rules and model version {payment.ModelVersion}")
             + (payment.Calibrated
-                ? string.Create(CultureInfo.InvariantCulture, $" put its risk at {payment.Probability:0.#%}.")
+                ? string.Create(Locale.Current.Numbers, $" put its risk at {payment.Probability:0.#%}.")
                 : $" rated its risk as {payment.RiskLevel ?? "unknown"}."),
 
         // The model's reasons overlap, so only the first, which is the strongest, joins those of the rules.
@@ -151,5 +151,5 @@ internal sealed class StepText(string currency, IReadOnlyDictionary<string, stri
 
     private string Name(string productId) => names.GetValueOrDefault(productId, productId);
 
-    private string Money(long minor) => Currencies.Format(minor, currency);
+    private string Money(long minor) => Locale.Current.Money(minor, currency);
 }

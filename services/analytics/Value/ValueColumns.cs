@@ -1,4 +1,5 @@
 using Ecom.Shops;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Analytics.Value;
 
@@ -126,11 +127,11 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
             Id = product.ProductId,
             Name = product.Name,
             Amount = product.Amount,
-            Method = $"About {product.Units:N2} units would have sold in " + (product.Days * 24) switch
+            Method = $"About {Number(product.Units, 2)} units would have sold in " + (product.Days * 24) switch
             {
                 < 1 => "less than an hour",
-                < 24 and var hours => $"{hours:N1} hours",
-                _ => $"{product.Days:N1} days",
+                < 24 and var hours => $"{Number(hours, 1)} hours",
+                _ => $"{Number(product.Days, 1)} days",
             } + " without stock.",
         }).ToList();
         if (lost.Products > items.Count)
@@ -157,7 +158,9 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
     private static ValueColumn Without(string service, ValueColumn column) =>
         column with { IsAvailable = false, Note = $"The {service} service is unavailable." };
 
-    private static string Count(long count, string noun) => $"{count:N0} {noun}{(count == 1 ? "" : "s")}";
+    private static string Number(double value, int digits = 0) => Locale.Current.Number(value, digits);
+
+    private static string Count(long count, string noun) => $"{Number(count)} {noun}{(count == 1 ? "" : "s")}";
 
     // An experiment's visitors are among those that the control group is compared with, so its gain would count twice.
     private static bool IsCovered(Uplift uplift, Uplift[] groups) =>
@@ -180,11 +183,11 @@ internal sealed class ValueColumns(Shop shop, DateOnly from, DateOnly to)
         Note = uplift.Note,
         Method = uplift.ControlArm is null
             ? $"The orders of {Count(uplift.Treated, "member")} in these days, after refunds, are compared per "
-                + $"customer with those of {uplift.Control:N0} in the control group."
+                + $"customer with those of {Number(uplift.Control)} in the control group."
             : uplift.IsControlGroup
             ? $"All orders of {Count(uplift.Treated, "visitor")} in these days, before refunds, are compared per "
-                + $"visitor with those of {uplift.Control:N0} who were shown {uplift.ControlArm} instead."
+                + $"visitor with those of {Number(uplift.Control)} who were shown {uplift.ControlArm} instead."
             : $"All orders of {Count(uplift.Treated, "visitor")} who joined a variant in these days, before refunds, "
-                + $"are compared per visitor with those of {uplift.Control:N0} in “{uplift.ControlArm}”.",
+                + $"are compared per visitor with those of {Number(uplift.Control)} in “{uplift.ControlArm}”.",
     };
 }

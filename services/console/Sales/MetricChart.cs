@@ -61,7 +61,7 @@ internal sealed class MetricChart(MetricDescription metric, Format format)
         (string Axis, object Tooltip) formats = metric.Kind switch
         {
             ColumnKind.Money =>
-                (Currencies.GetSymbol(format.Currency) + "{value}", new { style = "currency", format.Currency }),
+                (format.AddCurrency("{value}"), new { style = "currency", format.Currency }),
             ColumnKind.Percent => ("{value}%", new { style = "unit", unit = "percent", maximumFractionDigits = 2 }),
             _ => ("{value}", new { }),
         };

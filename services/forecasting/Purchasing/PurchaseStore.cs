@@ -242,7 +242,7 @@ internal sealed class PurchaseStore(NpgsqlDataSource database, PurchaseReader re
         {
             var name = $"line{line.Position}";
             fields[name] = $"{line.Quantity} × {line.ProductId}"
-                + (line.UnitPrice is { } price ? $" at {Currencies.Format(price, order.Currency)}" : "");
+                + (line.UnitPrice is { } price ? $" at {Locale.Default.Money(price, order.Currency)}" : "");
             fields[$"{name}.article"] = line.ArticleNumber;
             fields[$"{name}.expected"] = line.ExpectedOn;
             fields[$"{name}.received"] = line.ReceivedQuantity > 0 ? line.ReceivedQuantity : null;

@@ -29,7 +29,7 @@ internal sealed class LivePredictions(
             : sentences.ExplainBuyer(
                 predictor.Explain(past, nowMs),
                 scorings.Repeats.MeanValue,
-                amount => Currencies.Format(amount, shop.BaseCurrency));
+                amount => Locale.Default.Money(amount, shop.BaseCurrency));
         return PredictionResponses.From(scored, curve, [.. reasons.Select(PredictionResponses.From)]) with
         {
             NetShare = Math.Round(await margins.ReadNetShareAsync(customerId, cancellation), 6),

@@ -185,8 +185,9 @@ public sealed class FraudCaseTests(DemoShop shop)
     {
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/baselines");
         await Expect(tab.Page.Locator("nav[aria-label=Fraud] a"))
-            .ToHaveTextAsync(["Queue", "Payments", "Rules", "Results"]);
-        await Expect(tab.Page.Locator(".views a")).ToHaveTextAsync(["Rules", "Lists", "Counters", "Clearances"]);
+            .ToHaveTextAsync(["Queue", "Payments", "Fraud rules", "Fraud results"]);
+        await Expect(tab.Page.Locator(".views a"))
+            .ToHaveTextAsync(["Fraud rules", "Lists", "Counters", "Clearances"]);
 
         await tab.GoToAsync("/fraud/holds?customer=ann");
         Assert.EndsWith("/settings/legal-holds?customer=ann", tab.Page.Url, StringComparison.Ordinal);
