@@ -7,7 +7,7 @@ namespace Ecom.Samples;
 
 /// <summary>
 /// A fraud team's consumer of the queue fraud-alerts: raw JSON and RabbitMQ.Client, nothing else. Copy it;
-/// docs/guides/fraud-consumer.md explains it.
+/// docs/integrate/alerts.md explains it.
 /// </summary>
 /// <param name="broker">The address that <c>ecom alert-account</c> prints.</param>
 /// <param name="handle">Handles each new alert or update.</param>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Analytics.Changes;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net;
 using Ecom.Console.Api;
-using Ecom.Console.Products;
 using Ecom.Hosting.Http;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Routing;

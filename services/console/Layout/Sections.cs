@@ -1,3 +1,4 @@
+using Ecom.Console.Api;
 using Ecom.Console.Sessions;
 using Ecom.Hosting.Keys;
 using MudBlazor;

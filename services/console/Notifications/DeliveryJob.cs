@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Storage.Jobs;
 using Ecom.Webhooks;
 

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Security.Claims;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Console.Sessions;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;

@@ -1,4 +1,4 @@
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Console.Sessions;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Security.Claims;
+using Ecom.Console.Accounts;
 using Ecom.Console.Notifications;
 using Ecom.Console.Sessions;
 using Ecom.Hosting.Http;

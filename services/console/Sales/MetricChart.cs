@@ -1,7 +1,6 @@
 using System.Globalization;
 using Ecom.Api.Analytics;
 using Ecom.Console.Components;
-using Ecom.Shops.Tables;
 
 namespace Ecom.Console.Sales;
 

@@ -42,6 +42,13 @@ public sealed record SalesView(StatsDefinitions Definitions, SalesPeriod Period,
             + string.Concat(Filters.Select(filter => $"&filter={Uri.EscapeDataString(filter)}"))
             + (row is null ? "" : $"&row={Uri.EscapeDataString(row)}");
 
+    /// <summary>Returns the audience builder's address.</summary>
+    /// <param name="step">Such as "reached=2", "left=2" or null for the buyers.</param>
+    public string GetAudienceAddress(string? step = null) =>
+        Links.Escape($"/audiences/new?from={Period.From}&to={Period.To}")
+        + string.Concat(Filters.Select(filter => Links.Escape($"&filter={filter}")))
+        + (step is null ? "" : $"&{step}");
+
     /// <summary>Adds the days and the filters to a request.</summary>
     public Resource AddTo(Resource resource) => Filters.Aggregate(
         resource.With("from", Period.From).With("to", Period.To), (request, filter) => request.With("filter", filter));

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Shops.Privacy;
 using Microsoft.Extensions.Options;
 

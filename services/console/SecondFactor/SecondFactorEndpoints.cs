@@ -1,5 +1,5 @@
 using System.ComponentModel;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;

@@ -1,6 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Microsoft.AspNetCore.Http;

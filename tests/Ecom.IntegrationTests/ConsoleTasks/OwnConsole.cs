@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Console;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;
 using Xunit;

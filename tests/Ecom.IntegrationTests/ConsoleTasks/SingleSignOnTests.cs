@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
 using Ecom.Cli.Infrastructure;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Hosting.Keys;
 using Xunit;
 using static Microsoft.Playwright.Assertions;

@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
 
-/// <summary>Runs the sample from docs/guides/fraud-consumer.md as a team would.</summary>
+/// <summary>Runs the sample from docs/integrate/alerts.md as a team would.</summary>
 public sealed class SampleConsumerTests(FraudFixture fixture) : IClassFixture<FraudFixture>
 {
     [Fact]

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using Ecom.Console;
+using Ecom.Console.Accounts;
 using Ecom.Console.Notifications;
-using Ecom.Console.People;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

@@ -1,5 +1,5 @@
 using System.Net.Http.Json;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Testing.Infrastructure;
 using MimeKit;

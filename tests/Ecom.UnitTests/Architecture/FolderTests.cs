@@ -6,6 +6,14 @@ public sealed class FolderTests
     // Each folder may use only those before it.
     private static readonly Dictionary<string, string[]> _layers = new()
     {
+        ["Console"] =
+        [
+            "Sessions", "Api", "Components", "Demo", "SampleShop", "Layout", "Accounts", "Audit", "Webhooks", "Traces",
+            "Otlp", "FailedMessages", "Rejections", "Privacy", "Sales", "Customers", "Recommendations", "Models",
+            "Stock", "Prices", "PricePlans", "Products", "Today", "Connectors", "Assistants", "Health", "Metrics",
+            "Notifications", "SecondFactor", "People", "SignIn", "Keys", "ShopSettings", "DataHealth", "Fraud",
+            "Imports", "Connect", "Search",
+        ],
         ["Fraud"] =
         [
             "Api", "Payments", "Rings", "Features", "Counters", "Decisions", "Imports", "Behaviour", "Clearances",

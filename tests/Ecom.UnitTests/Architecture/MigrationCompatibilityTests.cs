@@ -5,7 +5,7 @@ namespace Ecom.UnitTests.Architecture;
 
 /// <summary>
 /// A new migration must let the previous release keep running. Only statements that are known to be safe pass without
-/// an explanation. See docs/contribute/migrations.md.
+/// an explanation. See docs/contribute/adding-a-feature.md#write-a-migration.
 /// </summary>
 public sealed class MigrationCompatibilityTests
 {
@@ -78,7 +78,7 @@ public sealed class MigrationCompatibilityTests
         let code = ReadCode(Path.Combine(root, "shared")).Concat(ReadCode(Path.Combine(root, "services", names[0])))
         from statement in FindUnsafe(File.ReadAllText(Path.Combine(root, part, file)), code)
         select $"{part}/{file}: \"{statement}\" can break or block the previous release. "
-            + "See docs/contribute/migrations.md.";
+            + "See docs/contribute/adding-a-feature.md#write-a-migration.";
 
     private static IEnumerable<string> ReadCode(string folder) =>
         Repository.FilesBelow(folder, "*.cs").Select(file => File.ReadAllText(Path.Combine(folder, file)));

@@ -1,5 +1,4 @@
 using Ecom.Console.Customers.Audiences;
-using Ecom.Console.Sales;
 using Ecom.Profiling.Audiences.Templates;
 
 namespace Ecom.UnitTests.Console;

@@ -1,4 +1,5 @@
 "use strict";
+document.cookie = `ecom-locale=${encodeURIComponent(navigator.language)}; path=/; samesite=lax`;
 const themeKey = "ecom-theme";
 const prefersDark = matchMedia("(prefers-color-scheme: dark)");
 function applyTheme() {
@@ -44,6 +45,30 @@ new MutationObserver(() => {
         }
     }
 }).observe(document, { childList: true, subtree: true });
+const editedAfter = new WeakMap();
+function hasUnsavedWork(form) {
+    return form !== null && editedAfter.has(form) && editedAfter.get(form) === form.dataset.saves;
+}
+function confirmDiscard(form) {
+    return !hasUnsavedWork(form) || confirm("You have changes that are not saved. Discard them?");
+}
+document.addEventListener("input", (edit) => {
+    const form = edit.target instanceof Element && edit.target.closest("form[data-saves]");
+    if (form) {
+        editedAfter.set(form, form.dataset.saves);
+    }
+});
+addEventListener("beforeunload", (unload) => {
+    if (Array.from(document.forms).some(hasUnsavedWork)) {
+        unload.preventDefault();
+    }
+});
+function guardDialog(press) {
+    if (press.key === "Escape" && !confirmDiscard(document.querySelector(".mud-dialog form"))) {
+        press.stopPropagation();
+    }
+}
+addEventListener("keydown", guardDialog, { capture: true });
 async function saveFile(name, stream) {
     const link = document.createElement("a");
     link.href = URL.createObjectURL(new Blob([await stream.arrayBuffer()]));
@@ -126,22 +151,28 @@ function createChart(element, owner) {
     observer.observe(element);
     return chart;
 }
+function formatNumber(value, options) {
+    return value.toLocaleString(navigator.language.split("@")[0], { numberingSystem: "latn", ...options });
+}
+function formatTicks(axis) {
+    const label = (axis.axisLabel ??= {});
+    const [prefix, suffix] = (label.template ?? "").split("{value}");
+    label.formatter ??= (tick) => [tick < 0 ? "−" : "", prefix, formatNumber(Math.abs(tick), { maximumFractionDigits: 8 }), suffix].join("");
+}
 async function drawChart(element, option, owner) {
     await loadChartLibrary();
     if (element?.isConnected) {
         const chart = echarts.getInstanceByDom(element) ?? createChart(element, owner);
         const given = JSON.parse(option);
-        if (given.tooltip?.valueFormat) {
-            const format = new Intl.NumberFormat("en", given.tooltip.valueFormat);
-            given.tooltip.valueFormatter = (value) => (typeof value === "number" ? format.format(value) : "–");
+        if (given.tooltip) {
+            const options = given.tooltip.valueFormat;
+            given.tooltip.valueFormatter = (value) => [value ?? "–"].flat()
+                .map((one) => (typeof one === "number" ? formatNumber(one, options) : one)).join("  ");
         }
-        const label = given.yAxis?.axisLabel;
-        if (label?.template) {
-            const [prefix, suffix] = label.template.split("{value}");
-            label.formatter = (tick) => [tick < 0 ? "−" : "", prefix, Math.abs(tick).toLocaleString("en"), suffix].join("");
-        }
+        [given.xAxis ?? []].flat().filter((axis) => axis.type === "value").forEach(formatTicks);
+        [given.yAxis ?? []].flat().filter((axis) => axis.type !== "category").forEach(formatTicks);
         const legend = given.legend && { type: "scroll", pageTextStyle: chartText, ...given.legend };
         chart.setOption({ animation: false, useUTC: true, ...given, legend }, { notMerge: true });
     }
 }
-Object.assign(window, { saveFile, printDocument, sliceFile, drawChart });
+Object.assign(window, { saveFile, printDocument, sliceFile, drawChart, confirmDiscard });

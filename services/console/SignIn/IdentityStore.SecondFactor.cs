@@ -1,6 +1,7 @@
+using Ecom.Console.Accounts;
 using Microsoft.AspNetCore.Identity;
 
-namespace Ecom.Console.People;
+namespace Ecom.Console.SignIn;
 
 /// <summary>Lets ASP.NET Core Identity check an authenticator's codes, and create and redeem recovery codes.</summary>
 internal sealed partial class IdentityStore

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Security.Claims;
-using Ecom.Console.Api;
+using Ecom.Console.Sessions;
 using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Components.Authorization;
 
-namespace Ecom.Console.Sessions;
+namespace Ecom.Console.Api;
 
 /// <summary>The user of one browser tab.</summary>
 public sealed class CurrentUser(

@@ -6,7 +6,7 @@ using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;
 
-namespace Ecom.Console.People;
+namespace Ecom.Console.Accounts;
 
 /// <summary>Stores the links that set a person's password or sign in with a key's rights.</summary>
 internal sealed class OneTimeLinkStore(NpgsqlDataSource database, IOptions<ProxyOptions> proxy, TimeProvider clock)

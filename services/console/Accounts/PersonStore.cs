@@ -5,7 +5,7 @@ using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Console.People;
+namespace Ecom.Console.Accounts;
 
 /// <summary>The outcome of a change to a person.</summary>
 internal enum ChangeResult

@@ -1,7 +1,7 @@
 using Ecom.Api.Ingestion;
 using Ecom.Console.Api;
 
-namespace Ecom.Console.Products;
+namespace Ecom.Console.Components;
 
 /// <summary>Looks up product names for one browser tab. The ids of one rendering share their requests.</summary>
 internal sealed class ProductNames(ServiceApi api)

@@ -1,11 +1,12 @@
 using System.Security.Claims;
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
+using Ecom.Console.Sessions;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.Extensions.Options;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
-namespace Ecom.Console.Sessions;
+namespace Ecom.Console.SignIn;
 
 /// <summary>Signs people in through an OpenID Connect provider, and gives them the roles of their groups.</summary>
 internal sealed partial class SingleSignOn(

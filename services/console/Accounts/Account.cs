@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Mail;
 
-namespace Ecom.Console.People;
+namespace Ecom.Console.Accounts;
 
 /// <summary>A person's credentials and rights. It is the user type of ASP.NET Core Identity.</summary>
 internal sealed record Account

@@ -1,7 +1,7 @@
 using Ecom.Console.Sessions;
 using Microsoft.AspNetCore.Identity;
 
-namespace Ecom.Console.People;
+namespace Ecom.Console.Accounts;
 
 /// <summary>Checks and sets passwords with ASP.NET Core Identity.</summary>
 internal sealed class Passwords(SignInManager<Account> identity, PersonStore people, SignInAudit audit)

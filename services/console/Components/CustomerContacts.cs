@@ -2,7 +2,7 @@ using Ecom.Console.Api;
 using Ecom.Console.Sessions;
 using Ecom.Shops.Privacy;
 
-namespace Ecom.Console.Customers;
+namespace Ecom.Console.Components;
 
 /// <summary>Looks up contact details for one browser tab. The ids of one rendering share a request.</summary>
 /// <remarks>Nothing is cached, so every page that shows them is audited.</remarks>

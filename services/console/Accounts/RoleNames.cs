@@ -1,6 +1,6 @@
 using Ecom.Hosting.Keys;
 
-namespace Ecom.Console.People;
+namespace Ecom.Console.Accounts;
 
 /// <summary>Names and explains the roles.</summary>
 internal static class RoleNames

@@ -1,3 +1,4 @@
+using Ecom.Console.Accounts;
 using Ecom.Console.SecondFactor;
 using Ecom.Console.Sessions;
 using Ecom.Storage.Audit;
@@ -5,7 +6,7 @@ using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Identity;
 using Npgsql;
 
-namespace Ecom.Console.People;
+namespace Ecom.Console.SignIn;
 
 /// <summary>
 /// Lets ASP.NET Core Identity check passwords and lock accounts. Each setter writes at once, so that concurrent wrong

@@ -1,4 +1,4 @@
-namespace Ecom.Console.People;
+namespace Ecom.Console.Accounts;
 
 /// <summary>A link that works once. It is a secret, and cannot be read again.</summary>
 /// <param name="Path">The path and query to append to the console's address.</param>

@@ -1,6 +1,8 @@
+using Ecom.Console.Accounts;
+using Ecom.Console.Api;
 using Ecom.Console.Assistants;
-using Ecom.Console.People;
 using Ecom.Console.SecondFactor;
+using Ecom.Console.Sessions;
 using Ecom.Hosting;
 using Ecom.Hosting.Keys;
 using Microsoft.AspNetCore.Authentication;
@@ -9,7 +11,7 @@ using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.StaticAssets;
 
-namespace Ecom.Console.Sessions;
+namespace Ecom.Console.SignIn;
 
 /// <summary>Registers accounts, sessions and the ways to sign in.</summary>
 internal static class SessionServices

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Ecom.Console.Components;
-using Ecom.Console.Customers.Audiences;
+using Ecom.Console.Sales;
 using Microsoft.AspNetCore.Components;
 
-namespace Ecom.Console.Sales;
+namespace Ecom.Console.Customers.Audiences;
 
 /// <summary>Describes the customers behind the sales report or a step of its funnel as an audience.</summary>
 /// <param name="period">The report's days.</param>
@@ -24,12 +24,6 @@ internal sealed class SalesAudience(SalesPeriod period, string[] filters)
 
     private static readonly string[] _visitFilters = ["country", "device"];
     private static readonly string[] _orderFilters = ["product", "group", "category", "brand", "coupon", "country"];
-
-    /// <summary>Returns the builder's address. The step is "reached=2", "left=2" or null for the buyers.</summary>
-    public static string GetAddress(SalesView view, string? step = null) =>
-        Links.Escape($"/audiences/new?from={view.Period.From}&to={view.Period.To}")
-        + string.Concat(view.Filters.Select(filter => Links.Escape($"&filter={filter}")))
-        + (step is null ? "" : $"&{step}");
 
     /// <summary>Reads such an address, or returns null if the page has another.</summary>
     public static AudienceStart? Read(NavigationManager navigation, string[] filters)

@@ -1,12 +1,13 @@
-using Ecom.Console.People;
+using Ecom.Console.Accounts;
 using Ecom.Console.SecondFactor;
+using Ecom.Console.Sessions;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
-namespace Ecom.Console.Sessions;
+namespace Ecom.Console.SignIn;
 
 /// <summary>The endpoints that the console's forms post to. Each requires its page's antiforgery token.</summary>
 internal static class SessionEndpoints
