@@ -21,6 +21,18 @@ internal static class ConsoleCommands
         ("product", "/products?show=stock&state=healthy&sort=-expectedPerDay", "/products/"),
         ("recommendations", "/recommendations", null),
         ("sample-shop", "/shop", null),
+        ("fraud-results", "/fraud/results", null),
+        ("fraud-rules", "/fraud/rules", null),
+        ("customers", "/customer-reports", null),
+        ("audience", "/audiences/new", null),
+        ("campaign", "/campaigns", "/campaigns/0"),
+        ("models", "/models", null),
+        ("model", "/models/recommendation", null),
+        ("experiment", "/recommendations/experiments", "/recommendations/experiments/"),
+        ("reorder", "/stock", null),
+        ("buying-plan", "/stock/buying-plan", null),
+        ("demand", "/stock/forecast", null),
+        ("price-advice", "/prices", null),
     ];
 
     public static Command Bench()
