@@ -48,13 +48,13 @@ internal sealed class ProductTimeline(ProductPlan plan, Format format, int pastD
             xAxis = Enum.GetValues<Panel>().Select(panel => new
             {
                 type = "category",
-                gridIndex = panel,
+                gridIndex = (int)panel,
                 data = Days.Select(day => Format.Day(day)),
                 axisLabel = new { show = panel == Panel.Price, alignMaxLabel = "right" },
             }),
             yAxis = Enum.GetValues<Panel>().Select(panel => new
             {
-                gridIndex = panel,
+                gridIndex = (int)panel,
                 panels[(int)panel].Name,
                 nameGap = 12,
                 nameTextStyle = new { align = "left" },
@@ -132,7 +132,7 @@ internal sealed class ProductTimeline(ProductPlan plan, Format format, int pastD
 
     private Series Draw(
         string? name, Panel panel, string color, IEnumerable<(DateOnly, double?)> points, string type = "line") =>
-        new(name, type, panel, panel, color, ToData(points));
+        new(name, type, (int)panel, (int)panel, color, ToData(points));
 
     private double[][] ToData(IEnumerable<(DateOnly Day, double? Value)> points) =>
     [
@@ -143,8 +143,8 @@ internal sealed class ProductTimeline(ProductPlan plan, Format format, int pastD
     private sealed record Series(
         string? Name,
         string Type,
-        Panel XAxisIndex,
-        Panel YAxisIndex,
+        int XAxisIndex,
+        int YAxisIndex,
         string Color,
         double[][] Data,
         int SymbolSize = 5,

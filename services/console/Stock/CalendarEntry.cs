@@ -63,7 +63,8 @@ public sealed record CalendarEntry(
     public bool LastsUntil(DateOnly day) => !IsCancelled && (End >= day || Plan is Launch { Weight: > 0 });
 
     private static CalendarEntry Create(Promotion one) => new(
-        one, "promotion", one.PromotionId, one.Name, one.FirstDay, one.LastDay, $"{Format.Percent(one.Discount)} off")
+        one, "promotion", one.PromotionId, one.Name, one.FirstDay, one.LastDay,
+        $"{Format.Percent(one.Discount, Math.Round(one.Discount, 2) == Math.Round(one.Discount, 3) ? 0 : 1)} off")
     {
         ProductId = one.Products is [var only] ? only : null,
         Scope = one.Category ?? (one.Products is { } some ? Format.Count(some.Length, "product") : "Whole shop"),
