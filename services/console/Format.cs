@@ -86,6 +86,7 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
     {
         null => None,
         { TotalMinutes: > -1 and < 1 } => "just now",
+        { Days: >= 2 } past => $"{Count(past.Days)} days ago",
         { Ticks: > 0 } past => $"{Duration(past)} ago",
         { } future => $"in {Duration(-future)}",
     };

@@ -32,7 +32,7 @@ internal static class ModelText
     {
         ["recommendation"] = ("Ranks products for each visitor.", "blend"),
         ["fraud"] = ("Estimates the risk of each payment.", "fraud-trees"),
-        ["segments"] = ("Groups customers by how they buy.", "segments"),
+        ["segments"] = ("Finds clusters of customers who buy similar things.", "segments"),
         ["purchases"] = ("Predicts who will order again.", "purchases"),
         ["ratings"] = ("Predicts star ratings.", "ratings"),
     };

@@ -27,9 +27,4 @@ internal static class TrainingExtensions
                 ? version with { Metrics = metrics, Baselines = other.Baselines, DataSet = other.DataSet }
                 : version;
     }
-
-    extension(ReplayRow row)
-    {
-        public bool HasTooFew => row.Verdict == "too-few";
-    }
 }

@@ -34,6 +34,20 @@ public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<Shopi
         }
     }
 
+    [Theory]
+    [InlineData("王小明", "小明")]
+    [InlineData("Nguyễn Weiß", "ＷＥＩＳＳ\u3000nguyen")]
+    public async Task A_name_is_found_by_its_words_in_any_form(string name, string text)
+    {
+        await SetAsync("storeContacts", true);
+        await PostAsync("/v1/identify", new { userId = $"{Id}", traits = new { name } });
+
+        var found = await PostAsync("/v1/customers/search", new { text });
+
+        await SetAsync("storeContacts", false);
+        Assert.Matches($"{Id}", found);
+    }
+
     [Fact]
     public async Task Contact_details_need_the_setting_and_the_scope_and_a_checkout_only_fills_gaps()
     {

@@ -15,9 +15,8 @@ internal static class ConsoleCommands
     [
         ("today", "/today?period=7d", null),
         ("sales", "/sales", null),
-        ("orders", "/sales/orders?period=28d", null),
         ("ledger", "/customers/orders/demo-1010", null),
-        ("fraud-case", "/fraud", "/fraud/cases/"),
+        ("fraud-case", "/fraud?sort=-amount", "/fraud/cases/"),
         ("product", "/products?show=stock&state=healthy&sort=-expectedPerDay", "/products/"),
         ("recommendations", "/recommendations", null),
         ("sample-shop", "/shop", null),

@@ -10,8 +10,8 @@ public sealed class FolderTests
         [
             "Sessions", "Api", "Components", "Demo", "SampleShop", "Layout", "Accounts", "Audit", "Webhooks", "Traces",
             "Otlp", "FailedMessages", "Rejections", "Privacy", "Sales", "Customers", "Recommendations", "Models",
-            "Stock", "Prices", "PricePlans", "Products", "Today", "Connectors", "Assistants", "Health", "Metrics",
-            "Notifications", "SecondFactor", "People", "SignIn", "Keys", "ShopSettings", "DataHealth", "Fraud",
+            "Stock", "Prices", "PricePlans", "Products", "Connectors", "Fraud", "Today", "Assistants", "Health",
+            "Metrics", "Notifications", "SecondFactor", "People", "SignIn", "Keys", "ShopSettings", "DataHealth",
             "Imports", "Connect", "Search",
         ],
         ["Fraud"] =

@@ -15,6 +15,7 @@ internal static class ResultFigures
         public long Unknown => counts.Stopped - counts.FraudStopped - counts.GenuineStopped;
 
         // Genuine payments get their label late, so a share of the labelled ones would flatter every rule.
-        public double? FraudShare => counts.Stopped == 0 ? null : (double)counts.FraudStopped / counts.Stopped;
+        public double? FraudShare =>
+            counts.FraudStopped + counts.GenuineStopped == 0 ? null : (double)counts.FraudStopped / counts.Stopped;
     }
 }

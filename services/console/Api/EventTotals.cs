@@ -1,7 +1,7 @@
 using Ecom.Api.Ingestion;
 using Ecom.Contracts.Orders;
 
-namespace Ecom.Console.Connect;
+namespace Ecom.Console.Api;
 
 /// <summary>The numbers of events that ingestion has accepted.</summary>
 internal static class EventTotals
