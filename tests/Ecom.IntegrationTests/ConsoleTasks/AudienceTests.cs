@@ -58,7 +58,8 @@ public sealed class AudienceTests(DemoShop shop)
     public async Task A_marketer_turns_products_that_sell_together_into_an_audience()
     {
         const string Report = "/customer-reports?show=products&between=categories";
-        await using var tab = await shop.OpenAsync(Roles.Marketer, Report);
+        await using var tab = await shop.OpenAsync(Roles.Marketer, "/customer-reports?between=categories");
+        await tab.Page.GetByText("What they buy", new() { Exact = true }).ClickAsync();
         var card = tab.Card("What sells together");
         await tab.FillAsync("Category", "<b>None", card);
         await tab.SeeAsync("No pair stands out", card);
