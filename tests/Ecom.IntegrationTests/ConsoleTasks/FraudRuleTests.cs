@@ -41,7 +41,7 @@ public sealed class FraudRuleTests(DemoShop shop)
         await author.Button("Save draft").ClickAsync();
 
         await author.Button("Run back-test").ClickAsync();
-        await author.SeeAsync("→ Block", author.Card("Back-test"));
+        await author.SeeAsync("→ Blocked", author.Card("Back-test"));
         await author.Button("Run in shadow").ClickAsync();
         await Expect(author.Card("Shadow results")).ToBeVisibleAsync();
         await Eventually.BeTrueAsync(async () =>

@@ -9,6 +9,9 @@ internal static class FraudNames
     public static IReadOnlyList<(string Value, string Text)> Actions { get; } =
         [("Review", "Hold for review"), ("Block", "Block"), ("Allow", "Always allow")];
 
+    public static string NameAction(string action) =>
+        Actions.FirstOrDefault(known => known.Value == action).Text ?? "Only change the score";
+
     /// <summary>Turns a typed name such as "Large order" into the service's "large_order".</summary>
     public static string ToCode(string? name) => (name ?? "").Trim().ToLowerInvariant().Replace(' ', '_');
 
