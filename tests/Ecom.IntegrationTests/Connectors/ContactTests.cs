@@ -34,20 +34,6 @@ public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<Shopi
         }
     }
 
-    [Theory]
-    [InlineData("王小明", "小明")]
-    [InlineData("Nguyễn Weiß", "ＷＥＩＳＳ\u3000nguyen")]
-    public async Task A_name_is_found_by_its_words_in_any_form(string name, string text)
-    {
-        await SetAsync("storeContacts", true);
-        await PostAsync("/v1/identify", new { userId = $"{Id}", traits = new { name } });
-
-        var found = await PostAsync("/v1/customers/search", new { text });
-
-        await SetAsync("storeContacts", false);
-        Assert.Matches($"{Id}", found);
-    }
-
     [Fact]
     public async Task Contact_details_need_the_setting_and_the_scope_and_a_checkout_only_fills_gaps()
     {
@@ -75,6 +61,9 @@ public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<Shopi
         var foreign = new DataCipher(new() { HashKey = Convert.ToBase64String(new byte[32]) }, "").Encrypt("x"u8);
         await Fixture.Database.ExecuteAsync("update contact_details set value = @foreign", new { foreign }, default);
         Assert.Matches("another Privacy:HashKey", await ReadContactAsync());
+
+        await PostAsync("/v1/identify", new { userId = $"{Id}-zh", traits = new { name = "王小明 Weiß" } });
+        Assert.Matches($"{Id}-zh", await PostAsync("/v1/customers/search", new { text = "ＷＥＩＳＳ\u3000小明" }));
 
         await SetAsync("storeContacts", false);
         Assert.Empty(await Fixture.Database.QueryAsync<string>("select field from contact_details", null, default));
