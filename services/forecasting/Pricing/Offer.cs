@@ -1,6 +1,6 @@
-using System.Globalization;
 using Ecom.Algorithms.Numerics;
 using Ecom.Forecasting.Prices;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Forecasting.Pricing;
 
@@ -108,6 +108,5 @@ internal sealed record Offer
         return IsUntried ? Math.Min(chance, IsCategoryTested ? MaxChanceAfterTest : MaxUntriedChance) : chance;
     }
 
-    public string Format(double amount) =>
-        (amount / Math.Pow(10, MinorDigits)).ToString($"N{MinorDigits}", CultureInfo.InvariantCulture);
+    public string Format(double amount) => Locale.Current.Number(amount / Math.Pow(10, MinorDigits), MinorDigits);
 }
