@@ -29,7 +29,8 @@ internal static class OrderListEndpoints
         [Description("Lists only the rows that contribute to this metric, such as refunds.")] string? metric,
         [Description("A row of a report, as dimension:value. Unlike a filter, it omits subcategories.")] string? row,
         [Description("One of order, edit, refund and cancellation.")] string? kind,
-        [Description("Words that must all occur in the order number, refund id, customer id or coupon.")] string? search,
+        [Description("Words that must all occur in the order number, refund id, customer id or coupon.")]
+        string? search,
         CancellationToken cancellation,
         [Description("Either at or a metric. A leading minus sorts in descending order.")] string sort = "-at")
     {
