@@ -43,8 +43,8 @@ internal sealed class FutureOrderCache
             var earlier = orders.TakeWhile(one => one.Day < order.Day)
                 .Select(one => new StockDelivery(one.ArrivalDay, one.Quantity));
             var path = (stock with { Deliveries = [.. stock.Deliveries, .. earlier] }).Project(stock.EndDay);
-            return stock.GetLastOrderDay(
-                path.FindShortage(order.ArrivalDay == stock.GetArrival(0) ? 0 : order.ArrivalDay));
+            var isProposedNow = order.ArrivalDay == stock.GetArrival(0);
+            return isProposedNow ? path.LastOrderDay : stock.GetLastOrderDay(path.FindShortage(order.ArrivalDay));
         }
     }
 

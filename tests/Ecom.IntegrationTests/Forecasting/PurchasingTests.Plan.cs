@@ -34,6 +34,22 @@ public sealed partial class PurchasingTests
     }
 
     [Fact]
+    public async Task The_plan_and_the_proposal_skip_a_shortage_that_an_open_order_ends()
+    {
+        var (cup, _) = await shop.AddSupplierAsync("gap", leadTimeDays: 7);
+        await shop.Running.StockAsync(cup, 0);
+        var lines = new[] { new { productId = cup, quantity = 55, expectedOn = Today.AddDays(3) } };
+        await shop.PostAsync("purchasing/orders", new { supplier = "gap", lines }, 201);
+        await shop.UploadAsync("suppliers", "Supplier,Order days\ngap,Sat");
+        await SellAsync(cup);
+
+        var due = await _api.GetDueOrdersAsync().SingleAsync(one => one.ProductId == cup);
+        var planned = await _api.GetBuyingPlanProductsAsync(supplier: "gap").SingleAsync();
+
+        Assert.Equal((Today, Today), (due.OrderBy, planned.LastDayToOrder));
+    }
+
+    [Fact]
     public async Task The_plan_buys_a_years_demand_beside_last_year_and_names_what_is_missing()
     {
         var (cup, _) = await shop.AddSupplierAsync("far", leadTimeDays: 90);
