@@ -52,7 +52,7 @@ public sealed class LocalSystemTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Without_LightGBM_forecasts_are_made_and_status_and_training_name_the_cause()
+    public async Task Without_LightGBM_forecasts_and_models_are_made_and_status_names_the_cause()
     {
         var libraries = Path.GetDirectoryName(_instance.WritePrivate("libraries/libgomp.so.1", "not a library"))!;
         using var client = await StartAsync(new()
@@ -79,7 +79,7 @@ public sealed class LocalSystemTests : IAsyncLifetime
         var errors = await new TrainingRuns(client, "test").RunAsync(
             [new TrainingConfig("purchases", MustSucceed: false), DemoRun.Fraud], _ => { }, default);
 
-        Assert.StartsWith("LightGBM cannot be loaded", errors["purchases"], StringComparison.Ordinal);
+        Assert.Null(errors["purchases"]);
         Assert.Null(errors[DemoRun.Fraud.Trainer]);
     }
 
