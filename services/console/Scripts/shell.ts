@@ -166,7 +166,7 @@ const chartTheme = {
   animation: false,
   useUTC: true,
   textStyle: { fontFamily: "Inter, system-ui, sans-serif" },
-  grid: { left: 4, right: 12, top: 36, bottom: 4 },
+  grid: { left: 4, right: 12, top: 36, bottom: 4, outerBounds: { bottom: 4 } },
   legend: { top: 0, left: 0, bottom: "auto", icon: "circle", itemWidth: 8, textStyle: chartText },
   tooltip: {
     confine: true,
