@@ -177,9 +177,11 @@ internal sealed class RunningShop : IAsyncDisposable
     }
 
     // Like a decision, these counts record what was known when a payment arrived, and queues overtake each other.
-    private static bool DependsOnArrival(FeatureDefinition definition) => definition.Filter.Any(filter => filter.Field
-        is EventField.IsNewBuyer or EventField.IsFamiliar or EventField.IsBlocked or EventField.IsStopped
-        or EventField.EarnsTrust);
+    // Small attempts are only those of new buyers.
+    private static bool DependsOnArrival(FeatureDefinition definition) =>
+        definition.Filter.Select(filter => (EventField?)filter.Field).Append(definition.Of).Any(field => field
+            is EventField.IsNewBuyer or EventField.IsFamiliar or EventField.IsBlocked or EventField.IsStopped
+            or EventField.EarnsTrust or EventField.SmallAttempt);
 
     /// <summary>Every key of the services in Redis.</summary>
     public async Task<IReadOnlyList<string>> KeysAsync()
