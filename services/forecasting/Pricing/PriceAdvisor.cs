@@ -14,8 +14,6 @@ internal sealed class PriceAdvisor(Offer offer)
     private const double MinGain = 0.005;
     private const double MinTestGain = 0.03;
 
-    // With fewer units in 28 days, a product adds little even to a test of its whole category.
-    private const double MinTestUnits = 10;
     private const double MinTestChange = 0.05;
     private const double OffSeasonShare = 0.1;
     private const double UsualDispersion = 2;
@@ -196,12 +194,12 @@ internal sealed class PriceAdvisor(Offer offer)
             return Keep($"{why} A test of {name} stands for its category.");
         }
 
-        if (offer.Units < MinTestUnits)
+        var design = PriceTestDesign.Create(_today, other, daily, dispersion, offer.Elasticity);
+        if (design.IsFutile)
         {
             return Keep($"{why} It sells too little for a price test.");
         }
 
-        var design = PriceTestDesign.Create(_today, other, daily, dispersion, offer.Elasticity);
         if (7 * design.Weeks > Offer.Days && offer.LaterUnits < OffSeasonShare * offer.Units)
         {
             return Keep($"{why} Its season ends before a price test could finish.");

@@ -30,12 +30,15 @@ public sealed record PriceTestDesign(long TestPrice, int Weeks, int WeeksNeeded,
     /// <summary>Whether the test is long enough.</summary>
     public bool IsFeasible => Weeks >= WeeksNeeded;
 
+    /// <summary>Whether a clear result would take more than two years, so that a test shows next to nothing.</summary>
+    public bool IsFutile => WeeksNeeded > MaxStatedWeeks;
+
     /// <summary>Says what the test can find out.</summary>
     public string Explanation => IsFeasible
         ? FormattableString.Invariant(
             $"A test of {Weeks} weeks has an 80% chance of detecting a difference of {Precision:0.0} in elasticity.")
         : $"The product sells too little for a clear result in {Weeks} weeks at this price. A test would need "
-            + (WeeksNeeded > MaxStatedWeeks ? "more than two years." : $"about {WeeksNeeded} weeks.");
+            + (IsFutile ? "more than two years." : $"about {WeeksNeeded} weeks.");
 
     /// <summary>Returns whether a week, counted from 0, has the test price.</summary>
     /// <remarks>The order BAAB ABBA, the Thue-Morse sequence, cancels both a trend and the curve of a season.</remarks>

@@ -51,14 +51,19 @@ public sealed class PriceAdvisorTests
     public void By_default_a_price_keeps_its_ending(long today, long raised) =>
         Assert.Equal(raised, new PriceRules().Round(today, 1.04 * today));
 
-    [Fact]
-    public void A_slow_seller_is_not_tested() => Assert.Equal("keep", Advise(_offer with { Units = 3 }).Action);
+    // A clear result takes about three years at 30 units in 28 days, and half as long at 60.
+    [Theory]
+    [InlineData(3, "keep")]
+    [InlineData(30, "keep")]
+    [InlineData(60, "test")]
+    public void No_test_is_advised_if_a_clear_result_would_take_over_two_years(double units, string action) =>
+        Assert.Equal(action, Advise(_offer with { Units = units }).Action);
 
     [Theory]
     [InlineData(0, "keep")]
-    [InlineData(15, "test")]
+    [InlineData(75, "test")]
     public void A_test_has_to_fit_into_the_season(double later, string action) =>
-        Assert.Equal(action, Advise(_offer with { Units = 20, LaterUnits = later }).Action);
+        Assert.Equal(action, Advise(_offer with { Units = 100, LaterUnits = later }).Action);
 
     [Fact]
     public void A_test_respects_the_competitors() =>
@@ -75,7 +80,7 @@ public sealed class PriceAdvisorTests
     [Fact]
     public void One_test_stands_for_the_untried_prices_of_a_category()
     {
-        var (cup, mug, pen) = (Untried("cup", "Kitchen", 50), Untried("mug", "Kitchen", 90), Untried("pen", null, 20));
+        var (cup, mug, pen) = (Untried("cup", "Kitchen", 50), Untried("mug", "Kitchen", 90), Untried("pen", null, 70));
         var tested = mug with { WasTested = true, Variants = [mug.Variants[0] with { MaxTried = 2400 }] };
 
         Assert.Equal([("keep", null), ("test", null), ("test", null)], AdviseAll(cup, mug, pen));
