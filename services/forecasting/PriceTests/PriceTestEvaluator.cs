@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Pricing;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Forecasting.PriceTests;
 
@@ -51,11 +52,12 @@ internal sealed class PriceTestEvaluator(PriceTestPlan plan)
         // Stopping as soon as a result looks clear would multiply the false conclusions.
         if (state != "ended" || !days.Any(day => day.Day >= plan.LastDay.AddDays(-MaxMissingDays)))
         {
+            var lastDay = Locale.Current.Day(plan.LastDay);
             return Say("incomplete", state switch
             {
                 "cancelled" => "The test was cancelled, so it has no result.",
-                "ended" => $"The result needs the shop's orders up to {plan.LastDay:O}. Send or import them.",
-                _ => $"The result is available after the last day, {plan.LastDay:O}.",
+                "ended" => $"The result needs the shop's orders up to {lastDay}. Send or import them.",
+                _ => $"The result is available after the last day, {lastDay}.",
             });
         }
 

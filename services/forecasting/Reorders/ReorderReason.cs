@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ecom.Shops.Tables;
 
 namespace Ecom.Forecasting.Reorders;
 
@@ -8,8 +9,10 @@ internal static class ReorderReason
     // Beyond this, a date without a year would be mistaken for its next occurrence.
     private const int DaysWithoutYear = 300;
 
+    // A date that ends with a full stop, such as the German "12.01.", also ends its sentence.
     public static string Describe(ReorderProposal proposal) =>
-        proposal.State == "no_longer_due" ? Withdrawn(proposal) : Due(proposal);
+        (proposal.State == "no_longer_due" ? Withdrawn(proposal) : Due(proposal))
+            .Replace("..", ".", StringComparison.Ordinal);
 
     /// <summary>Returns the highest stock at which an order is due and adds any units.</summary>
     public static int DueAt(double reorderPoint, double orderUpTo) =>
@@ -104,12 +107,13 @@ internal static class ReorderReason
 
     private static int Round(double units) => (int)Math.Round(units, MidpointRounding.AwayFromZero);
 
-    private static string Count(int units) =>
-        units == 0 ? "none" : units.ToString("N0", CultureInfo.InvariantCulture);
+    private static string Count(int units) => units == 0 ? "none" : Locale.Current.Number(units);
 
     private static string Day(DateOnly day, ReorderProposal proposal)
     {
         var isFar = day > DateOnly.FromDateTime(proposal.ProposedAt.Date).AddDays(DaysWithoutYear);
-        return day.ToString(isFar ? "d MMMM yyyy" : "d MMMM", CultureInfo.InvariantCulture);
+        var pattern = isFar ? Locale.Current.DayPattern : Locale.Current.DayAndMonthPattern;
+        var withFullMonth = pattern.Replace("MMM", "MMMM", StringComparison.Ordinal);
+        return day.ToString(withFullMonth, CultureInfo.InvariantCulture);
     }
 }

@@ -1,4 +1,5 @@
 using Ecom.Api.Forecasting;
+using Ecom.Shops.Tables;
 using static Ecom.Forecasting.Reorders.ReorderReason;
 
 namespace Ecom.UnitTests.Forecasting;
@@ -32,6 +33,16 @@ public sealed class ReorderReasonTests
         WithdrawnUnderWay = 20,
         WithdrawnDueAt = 45,
     };
+
+    [Theory]
+    [InlineData("de", "1.200 more last until 12.01.")]
+    [InlineData("en-US", "1,200 more last until January 12.")]
+    public void Numbers_and_days_follow_the_reader(string locale, string ending)
+    {
+        Locale.Current = Locale.Find(locale);
+
+        Assert.EndsWith(ending, Describe(_due with { Quantity = 1_200 }), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void An_order_is_explained_by_stock_demand_and_how_long_it_lasts()
