@@ -86,9 +86,10 @@ public sealed class GrowingShop
             Events = [.. events.Where(one => one.At >= _log.LiveFrom)],
             Truth = _truth.Build(_customers, _catalogue, _calendar, _pairs, places),
         };
-        var opening = live.Products.Select(product => ShopSimulator.Describe(
-            product with { Stock = product.Stock + 20 }, Currency, _end.AddDays(-OrderDays - 1)));
-        return (live with { Catalogue = [.. opening], Events = [.. events.SkipLast(live.Events.Count)] }, live);
+        var earlier = stock.SelectMany((report, index) => CountEarlierStock(index, report.Product, report.At))
+            .OrderBy(report => report.At)
+            .Select(report => ShopSimulator.Describe(report.Product, Currency, report.At));
+        return (live with { Catalogue = [.. earlier], Events = [.. events.SkipLast(live.Events.Count)] }, live);
     }
 
     // A registration has no name.
@@ -234,6 +235,25 @@ public sealed class GrowingShop
                 ? (product, new DateTimeOffset(DaysAgo(days), new TimeOnly(1, 0), TimeSpan.Zero))
                 : (product with { Stock = stock }, _end);
         }
+    }
+
+    // The opening stock, and the weekly counts of the last quarter that differ from the one before.
+    private IEnumerable<(ShopProduct Product, DateTimeOffset At)> CountEarlierStock(
+        int index, ShopProduct present, DateTimeOffset presentAt)
+    {
+        const int Weeks = 13;
+        var sales = (
+            from order in _orders
+            from line in order.Lines
+            where line.Product == index && order.At > _end.AddDays(-7 * Weeks)
+            select (order.At, line.Quantity)).ToArray();
+        return Enumerable.Range(1, Weeks).Select(week => _end.AddDays(-7 * week)).Append(_end.AddDays(-OrderDays - 1))
+            .Where(at => at < presentAt)
+            .Order()
+            .Select(at => (Product: present with { Stock = Math.Max(1, present.Stock + SoldAfter(at)) }, At: at))
+            .DistinctBy(report => report.Product.Stock);
+
+        int SoldAfter(DateTimeOffset at) => sales.Where(sale => sale.At > at).Sum(sale => sale.Quantity);
     }
 
     private void Buy(Customer customer, DateTimeOffset at, string? link, int? wanted = null) =>

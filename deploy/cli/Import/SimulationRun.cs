@@ -36,7 +36,7 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
     {
         var report = await SendAsync("simulated history", shop.Catalogue, shop.Events, rate, progress, cancellation);
         SavedShop.Save(stateFolder, shop.AsImportedShop());
-        return report;
+        return report with { Products = Math.Min(report.Products, shop.Products.Count) };
     }
 
     /// <summary>Generates the fashion shop up to the end of today. Yesterday and today are live.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using Ecom.Simulator;
 
 namespace Ecom.UnitTests.Simulator;
@@ -49,6 +50,22 @@ public sealed class GrowingShopTests
 
         static decimal GetTotal(ShopEvent order) =>
             order.Parse().GetProperty("properties").GetProperty("total").GetDecimal();
+    }
+
+    [Fact]
+    public void The_stock_of_the_best_seller_falls_until_it_is_sold_out()
+    {
+        var (past, live) = GrowingShop.Generate(seed: 1, new DateTimeOffset(2027, 5, 3, 22, 0, 0, TimeSpan.Zero));
+
+        var counts = past.Catalogue.Concat(live.Catalogue)
+            .Select(json => JsonSerializer.Deserialize<JsonElement>(json.Span))
+            .Where(product => product.GetProperty("product_id").GetString() == "p-0003")
+            .Select(product => product.GetProperty("stock").GetInt32())
+            .ToArray();
+
+        Assert.InRange(counts.Length, 10, 15);
+        Assert.Equal(counts.OrderDescending(), counts);
+        Assert.Equal(0, counts[^1]);
     }
 
     [Fact]
