@@ -51,11 +51,11 @@ public sealed class PriceAdvisorTests
     public void By_default_a_price_keeps_its_ending(long today, long raised) =>
         Assert.Equal(raised, new PriceRules().Round(today, 1.04 * today));
 
-    // A clear result takes about three years at 30 units in 28 days, and half as long at 60.
+    // A clear result takes about five years at 30 units in 28 days, and a year and a half at 100.
     [Theory]
     [InlineData(3, "keep")]
     [InlineData(30, "keep")]
-    [InlineData(60, "test")]
+    [InlineData(100, "test")]
     public void No_test_is_advised_if_a_clear_result_would_take_over_two_years(double units, string action) =>
         Assert.Equal(action, Advise(_offer with { Units = units }).Action);
 
