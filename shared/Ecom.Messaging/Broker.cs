@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ecom.Hosting;
 using Ecom.Hosting.Jobs;
 using Microsoft.Extensions.Configuration;
@@ -13,6 +14,9 @@ namespace Ecom.Messaging;
 public sealed partial class Broker(IConfiguration configuration, ServiceIdentity identity, ILogger<Broker> logger)
     : IAsyncDisposable
 {
+    // RabbitMQ waits this long for a quorum queue, and then reports that it has no messages and no consumers.
+    private static readonly TimeSpan _countTimeout = TimeSpan.FromMilliseconds(250);
+
     private readonly SemaphoreSlim _connecting = new(1, 1);
     private readonly SemaphoreSlim _inspecting = new(1, 1);
     private readonly Outage _tlsFailures = new();
@@ -40,9 +44,14 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
                 _inspection = await OpenChannelAsync(cancellation);
             }
 
+            var started = Stopwatch.GetTimestamp();
             var declared = await _inspection.QueueDeclarePassiveAsync(queue, cancellation);
             isChannelUsable = true;
-            return new QueueState(queue, declared.MessageCount, declared.ConsumerCount);
+            return new QueueState(queue, declared.MessageCount, declared.ConsumerCount)
+            {
+                IsUnknown = declared is { MessageCount: 0, ConsumerCount: 0 }
+                    && Stopwatch.GetElapsedTime(started) >= _countTimeout,
+            };
         }
         catch (OperationInterruptedException error) when (error.ShutdownReason?.ReplyCode == Constants.NotFound)
         {
@@ -185,4 +194,8 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
 /// <param name="Queue">The name of the queue.</param>
 /// <param name="Messages">Messages ready to be delivered.</param>
 /// <param name="Consumers">Consumers attached.</param>
-public sealed record QueueState(string Queue, uint Messages, uint Consumers);
+public sealed record QueueState(string Queue, uint Messages, uint Consumers)
+{
+    /// <summary>Whether the counts may be zero only because the queue was too busy to respond.</summary>
+    public bool IsUnknown { get; init; }
+}

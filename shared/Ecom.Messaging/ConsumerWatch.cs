@@ -66,7 +66,7 @@ internal sealed partial class ConsumerWatch(
     {
         foreach (var name in queues.Names)
         {
-            if (await broker.ReadQueueAsync(name, cancellation) is { Consumers: 0 })
+            if (await broker.ReadQueueAsync(name, cancellation) is { Consumers: 0, IsUnknown: false })
             {
                 return name;
             }

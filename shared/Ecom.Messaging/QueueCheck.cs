@@ -19,6 +19,9 @@ internal sealed class QueueCheck(
     QueueMetrics metrics,
     IEnumerable<TableQueue> tables) : IHealthCheck
 {
+    // An unknown count must not read as empty.
+    private const long UnknownCount = 1;
+
     public async Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
@@ -38,7 +41,7 @@ internal sealed class QueueCheck(
         }
     }
 
-    // An unknown count must not read as empty. The database's own check reports that it is unavailable.
+    // The database's own check reports that it is unavailable.
     private static async Task<long> CountAsync(TableQueue table, CancellationToken cancellation)
     {
         try
@@ -47,26 +50,30 @@ internal sealed class QueueCheck(
         }
         catch (NpgsqlException)
         {
-            return 1;
+            return UnknownCount;
         }
     }
 
     private async Task<HealthCheckResult> InspectAsync(Dictionary<string, long> lengths, CancellationToken cancellation)
     {
         var data = new Dictionary<string, object>();
-        var unconsumed = new List<string>();
+        var (unconsumed, unknown) = (new List<string>(), new List<string>());
         foreach (var name in queues.Names)
         {
             var queue = await broker.ReadQueueAsync(name, cancellation);
             var errors = await broker.ReadQueueAsync(FailureQueues.GetErrorQueue(name), cancellation);
-            lengths[name] = queue?.Messages ?? 0;
+            lengths[name] = queue is { IsUnknown: true } ? UnknownCount : queue?.Messages ?? 0;
             data[name] = new
             {
                 messages = lengths[name] + held.Count(name),
                 consumers = queue?.Consumers ?? 0,
                 errors = parked.Get(name) + (errors?.Messages ?? 0),
             };
-            if (queue is null || queue.Consumers == 0)
+            if (queue is { IsUnknown: true })
+            {
+                unknown.Add(name);
+            }
+            else if (queue is null || queue.Consumers == 0)
             {
                 unconsumed.Add(name);
             }
@@ -86,8 +93,12 @@ internal sealed class QueueCheck(
             data[table.Name] = new { messages = lengths[table.Name] };
         }
 
-        return unconsumed.Count == 0
-            ? HealthCheckResult.Healthy(data: data)
-            : HealthCheckResult.Unhealthy($"No consumer on {string.Join(", ", unconsumed)}.", data: data);
+        return (unconsumed, unknown) switch
+        {
+            ([], []) => HealthCheckResult.Healthy(data: data),
+            ([], _) => HealthCheckResult.Degraded(
+                $"RabbitMQ is too busy to report on {string.Join(", ", unknown)}.", data: data),
+            _ => HealthCheckResult.Unhealthy($"No consumer on {string.Join(", ", unconsumed)}.", data: data),
+        };
     }
 }

@@ -1,5 +1,8 @@
+using System.Text.Json;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
@@ -26,6 +29,32 @@ public sealed class ConsumerWatchTests(Backends backends) : IClassFixture<Backen
             // If the consumers were lost again before the monitor saw them recover, the service would stop.
             await service.WatchedAsync();
         }
+    }
+
+    [Fact]
+    public async Task A_queue_that_is_too_busy_to_respond_is_neither_unconsumed_nor_empty()
+    {
+        var broker = await backends.StartOwnBrokerAsync();
+        await using var service = await TrialService.StartAsync(backends, broker.Address);
+        await service.StopAsync();
+        service.MissingConsumerTimeout = "00:00:02";
+        await service.StartAsync();
+        await service.WatchedAsync();
+
+        await broker.SuspendAsync(TrialService.Queue, isSuspended: true);
+
+        // The first check may have read the queue before it was suspended.
+        await service.WatchedAsync();
+        await service.WatchedAsync();
+        var report = await service.Services.GetRequiredService<HealthCheckService>()
+            .CheckHealthAsync(check => check.Name == "queues");
+        await broker.SuspendAsync(TrialService.Queue, isSuspended: false);
+
+        var queues = report.Entries["queues"];
+        var counts = JsonSerializer.SerializeToElement(queues.Data[TrialService.Queue]);
+        Assert.False(service.IsStopping);
+        Assert.Equal(HealthStatus.Degraded, queues.Status);
+        Assert.Equal(1, counts.GetProperty("messages").GetInt32());
     }
 
     [Fact]

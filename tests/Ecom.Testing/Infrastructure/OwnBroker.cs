@@ -49,6 +49,10 @@ public sealed class OwnBroker
         return new UriBuilder(Address) { Scheme = "amqps", Port = port }.Uri;
     }
 
+    /// <summary>Keeps a quorum queue from responding, as an overloaded broker does, or lets it continue.</summary>
+    public Task SuspendAsync(string queue, bool isSuspended) => _server.ControlAsync(
+        ["eval", $"ok = sys:{(isSuspended ? "suspend" : "resume")}('{RabbitMqServer.VirtualHost}_{queue}')."], default);
+
     /// <summary>
     /// Raises or clears the memory alarm. While it is raised, the broker reads nothing from publishers.
     /// </summary>
