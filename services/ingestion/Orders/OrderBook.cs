@@ -97,7 +97,7 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
         var awaitsOrder = read.Order.RequiresOrder && history.IsPayment();
         return messages.Events.Count > 0 || takesBack || awaitsOrder
             ? null
-            : new EventOutcome(OutcomeStatus.Duplicate, FindOriginal(history.Published, read) ?? read.EventId);
+            : new EventOutcome(OutcomeStatus.Duplicate, FindOriginal(history, read) ?? read.EventId);
     }
 
     /// <summary>Returns the events to log and publish for an accepted event.</summary>
@@ -147,11 +147,13 @@ internal sealed class OrderBook(IReadOnlyDictionary<string, OrderHistory> histor
     private static bool IsCreditNote(ReadEvent read) =>
         read is { Message: OrderRefunded { OrderId: null }, Order.PaymentIds: [] };
 
-    private static Guid? FindOriginal(OrderState state, ReadEvent read) => read.Message switch
+    // A published cancellation gets a new id when its amounts change, such as when its order arrives after it.
+    private static Guid? FindOriginal(OrderHistory history, ReadEvent read) => (read.Message, history.Published) switch
     {
-        OrderRefunded sent => state.Refunds.MaxBy(refund => refund.RefundId == sent.RefundId)?.EventId,
-        OrderCancelled => state.Cancellation?.EventId,
-        _ => state.Order?.EventId,
+        (OrderRefunded sent, var state) => state.Refunds.MaxBy(refund => refund.RefundId == sent.RefundId)?.EventId,
+        (OrderCancelled, { Cancellation: { } published }) => (history.Cancellation ?? published).EventId,
+        (OrderCancelled, _) => null,
+        (_, var state) => state.Order?.EventId,
     };
 
     private bool HasHistory(ReadEvent read) =>

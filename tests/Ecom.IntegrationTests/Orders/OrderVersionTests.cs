@@ -273,6 +273,21 @@ public sealed class OrderVersionTests(IngestionFixture ingestion) : IClassFixtur
         }
     }
 
+    [Fact]
+    public async Task A_repeated_cancellation_keeps_the_first_event_id_when_its_amounts_change()
+    {
+        var order = new SampleOrder("resent-cancellation");
+        var repeat = order.Cancel(4);
+        var first = Assert.Single(await GetEventIdsAsync(repeat));
+
+        foreach (var change in new[] { order.Version(1, "aa"), order.Refund(3, "a") })
+        {
+            Assert.Equal("accepted", (await SendAsync([change])).GetStatus(0));
+            repeat = WithNewMessageId(repeat);
+            Assert.Equal(first, Assert.Single(await GetEventIdsAsync(repeat)));
+        }
+    }
+
     private static string WithNewMessageId(string json)
     {
         var message = JsonNode.Parse(json)!;
