@@ -11,12 +11,12 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom test</c></summary>
 internal static class TestCommand
 {
-    private const string UnitTests = "Ecom.UnitTests";
-    private const string IntegrationTests = "Ecom.IntegrationTests";
-    private const int SlowestShown = 15;
+    private const int SlowestShown = 5;
+    private static readonly TimeSpan _progressInterval = TimeSpan.FromSeconds(15);
 
     public static Command Create()
     {
+        var all = new Option<bool>("--all") { Description = "Adds the analyzers and the slow tests." };
         var filter = new Option<string?>("--filter") { Description = "A dotnet test filter, such as Name~Fraud." };
         var unit = new Option<bool>("--unit") { Description = "Only unit tests; needs no server." };
         var keep = new Option<bool>("--keep") { Description = "Leaves the tests' servers running for the next run." };
@@ -28,21 +28,34 @@ internal static class TestCommand
         };
         var system = new Option<bool>("--system")
         {
-            Description = "Only the slow whole-system tests, which other runs leave out. Needs Docker with Compose.",
+            Description = "Only the whole-system tests, which other runs leave out. Needs Docker with Compose.",
         };
-        var command = new Command("test", "Builds everything and runs the tests.")
+        var command = new Command("test", "Builds everything and runs the everyday tests.")
         {
-            filter, changed, unit, system, keep,
+            all, filter, changed, unit, system, keep,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetValue(all) && result.GetValue(system))
+            {
+                result.AddError("--all cannot be combined with --system. Run one after the other.");
+            }
+        });
         command.SetAction(async (parsed, cancellation) =>
         {
             InstalledPackage.RequireSources("test");
-            var selection = parsed.GetResult(changed) is null
-                ? new TestSelection(parsed.GetValue(filter), Classes: null)
-                : await TestSelection.FromChangesAsync(parsed.GetValue(filter), parsed.GetValue(changed), cancellation);
+            var isChanged = parsed.GetResult(changed) is not null;
+            var selection = isChanged
+                ? await TestSelection.FromChangesAsync(parsed.GetValue(filter), parsed.GetValue(changed), cancellation)
+                : new TestSelection(parsed.GetValue(filter), Classes: null);
+            var isNarrowed = isChanged || parsed.GetValue(unit) || selection.Filter is not null;
+            var tier = parsed.GetValue(system) ? TestTier.System
+                : parsed.GetValue(all) || isNarrowed ? TestTier.All
+                : TestTier.Everyday;
             return await RunAsync(
-                selection with { IsSystem = parsed.GetValue(system) },
-                unit: parsed.GetValue(unit) || !selection.Has(IntegrationTests),
+                selection with { Tier = tier },
+                unit: parsed.GetValue(unit) || !selection.Has(TestSelection.IntegrationTests),
+                analyze: parsed.GetValue(all) || isChanged,
                 parsed.GetValue(keep),
                 cancellation);
         });
@@ -50,31 +63,31 @@ internal static class TestCommand
     }
 
     private static async Task<int> RunAsync(
-        TestSelection selection, bool unit, bool keep, CancellationToken cancellation)
+        TestSelection selection, bool unit, bool analyze, bool keep, CancellationToken cancellation)
     {
         if (selection.Classes is { } classes)
         {
             Terminal.Write($"The change affects {classes.Count} test classes. Long ones run only if edited.");
         }
 
-        string[] projects = [.. new[] { UnitTests, IntegrationTests }
-            .Where(project => project == UnitTests ? !selection.IsSystem : !unit)];
-        TestCounts[] results;
+        TestProject[] projects = [.. new[] { TestSelection.UnitTests, TestSelection.IntegrationTests }
+            .Where(name => name == TestSelection.UnitTests ? selection.Tier != TestTier.System : !unit)
+            .Select(name => new TestProject(name))];
+        TestCounts counts;
         try
         {
             InfrastructureAddresses? addresses = null;
             await Terminal.RunAsync("building", async report =>
             {
                 // Install and start the servers during the build, since that is mostly waiting.
-                report("building everything");
-                var building = ReleaseBuild.RunAsync(
-                    Path.Combine(Repository.Root, "Ecom.sln"), cancellation, analyze: true);
+                report("building everything (a few minutes the first time)");
+                var building = ReleaseBuild.RunAsync(Path.Combine(Repository.Root, "Ecom.sln"), cancellation, analyze);
                 var starting = unit ? null : TestInfrastructure.StartAsync(report, cancellation);
                 await Task.WhenAll(building, starting ?? Task.CompletedTask);
                 addresses = starting is null ? null : await starting;
+                report($"running the tests, with their logs in {TestProject.ResultFolder}");
             });
-            results = await Task.WhenAll(
-                projects.Select(project => TestAsync(project, selection, addresses, cancellation)));
+            counts = await TestAsync(projects, selection, addresses, cancellation);
         }
         finally
         {
@@ -84,66 +97,47 @@ internal static class TestCommand
             }
         }
 
-        ShowSlowest(projects);
-        var counts = results.Aggregate(new TestCounts(0, 0), (sum, next) => sum + next);
+        ShowResults([.. projects.Select(project => project.ResultFile).Where(File.Exists).Select(XDocument.Load)]);
+        if (selection.Tier == TestTier.Everyday)
+        {
+            var slow = await CountAsync(projects, selection with { Tier = TestTier.Slow }, cancellation);
+            Terminal.Write($"./ecom test --all adds {slow:N0} slower tests and the analyzers.");
+        }
+
         Terminal.Write(counts.ToString());
         return counts is { Failed: 0, Passed: > 0 } ? 0 : 1;
     }
 
-    private static string GetResultFile(string project) =>
-        Path.Combine(Repository.MainInstance, "test-results", project + ".trx");
+    private static async Task<TestCounts> TestAsync(
+        TestProject[] projects,
+        TestSelection selection,
+        InfrastructureAddresses? addresses,
+        CancellationToken cancellation)
+    {
+        var (progress, watch) = (new TestProgress(Terminal.Write), Stopwatch.StartNew());
+        var expected = await CountAsync(projects, selection, cancellation);
+        await using var timer = TimeProvider.System.CreateTimer(
+            _ => progress.Show(watch.Elapsed, expected), null, TimeSpan.Zero, _progressInterval);
+        var results = await Task.WhenAll(
+            projects.Select(project => project.RunAsync(selection, addresses, progress, cancellation)));
+        return results.Aggregate(new TestCounts(0, 0), (sum, next) => sum + next);
+    }
 
-    private static void ShowSlowest(string[] projects)
+    private static async Task<int> CountAsync(
+        TestProject[] projects, TestSelection selection, CancellationToken cancellation) =>
+        (await Task.WhenAll(projects.Select(project => project.CountAsync(selection, cancellation)))).Sum();
+
+    private static void ShowResults(XDocument[] files)
     {
         Terminal.Write("The slowest classes, including the time that they waited for a processor:");
-        var files = projects.Select(GetResultFile).Where(File.Exists).Select(XDocument.Load);
         foreach (var (name, tests, duration) in TrxResults.RankClasses(files).Take(SlowestShown))
         {
             Terminal.Write($"{duration.TotalSeconds,6:F0} s  {name} ({tests})");
         }
-    }
 
-    private static async Task<TestCounts> TestAsync(
-        string project, TestSelection selection, InfrastructureAddresses? addresses, CancellationToken cancellation)
-    {
-        var trx = GetResultFile(project);
-        var results = Path.GetDirectoryName(trx)!;
-        Directory.CreateDirectory(results);
-        File.Delete(trx);
-        var start = new ProcessStartInfo("dotnet",
-        [
-            "test", Path.Combine(Repository.Root, "artifacts", "bin", project, "release", project + ".dll"), "--nologo",
-            "--logger", $"trx;LogFileName={project}.trx", "--results-directory", results,
-            "--blame-hang-timeout", selection.IsSystem ? "30m" : "20m", "--blame-hang-dump-type", "none",
-            "--filter", selection.GetFilter(project),
-
-            // Some unit tests wait for timers or for each other, so one extra thread keeps the cores busy.
-            .. project == UnitTests
-                ? ["--", $"xUnit.MaxParallelThreads={Environment.ProcessorCount + 1}"]
-                : Array.Empty<string>(),
-        ]);
-
-        // 64 MB, in hexadecimal. Many services in one process allocate quickly, and .NET collects every 2 MB by default
-        // if the machine does not report its CPU cache size.
-        start.Environment["DOTNET_GCgen0size"] = "4000000";
-
-        // W^X memory protection benefits a service, but adds about 5 % to the test time.
-        start.Environment["DOTNET_EnableWriteXorExecute"] = "0";
-
-        // Tests do not run long enough to benefit from profile-guided optimisation.
-        start.Environment["DOTNET_TieredPGO"] = "0";
-
-        // LightGBM's threads sleep between rounds instead of spinning on cores that other tests need.
-        start.Environment["OMP_WAIT_POLICY"] = "passive";
-        if (addresses is not null)
+        foreach (var failure in TrxResults.DescribeFailures(files).Concat(TrxResults.ReadErrors(files)))
         {
-            start.Environment["ECOM_TEST_POSTGRES"] = addresses.Postgres;
-            start.Environment["ECOM_TEST_REDIS"] = addresses.Redis;
-            start.Environment["ECOM_TEST_RABBITMQ"] = addresses.RabbitMq;
-            start.Environment["ECOM_TEST_RABBITMQ_MANAGEMENT"] = addresses.RabbitMqManagement?.AbsoluteUri;
+            Terminal.Write($"\n{failure}\n");
         }
-
-        var result = await ExternalCommand.TryRunAsync(start, Terminal.Write, cancellation);
-        return TrxResults.Read(trx, result.ExitCode);
     }
 }

@@ -2,11 +2,30 @@ using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Testing;
 
+/// <summary>A group of tests, named by their trait <c>Category</c>.</summary>
+internal enum TestTier
+{
+    /// <summary>The everyday and the slow tests together.</summary>
+    All,
+
+    /// <summary>Unit tests without the trait also belong here.</summary>
+    Everyday,
+
+    /// <summary>Integration tests without the trait also belong here.</summary>
+    Slow,
+
+    /// <summary>Tests of containers, clusters and whole installations.</summary>
+    System,
+}
+
 /// <summary>Selects the tests of a run.</summary>
 /// <param name="Filter">A <c>dotnet test</c> filter; null for all.</param>
 /// <param name="Classes">Full names of the only classes to run; null for all.</param>
 internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Classes)
 {
+    public const string UnitTests = "Ecom.UnitTests";
+    public const string IntegrationTests = "Ecom.IntegrationTests";
+
     // The longest tests have this trait. They run only in a full run or when they were edited.
     private const string NotLong = "Length!=Long";
 
@@ -16,8 +35,7 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
     /// <summary>The test classes whose own file has changed.</summary>
     public IReadOnlyList<string> Edited { get; init; } = [];
 
-    /// <summary>Selects the slow whole-system tests instead of all the others.</summary>
-    public bool IsSystem { get; init; }
+    public TestTier Tier { get; init; }
 
     /// <summary>Selects the tests affected by the changes since a commit.</summary>
     /// <param name="filter">Narrows the choice further.</param>
@@ -49,7 +67,7 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
     /// <summary>The filter for a run of one test project.</summary>
     public string GetFilter(string project)
     {
-        var wanted = (IsSystem ? "(Category=System)" : "(Category!=System)") + (Filter is null ? "" : $"&({Filter})");
+        var wanted = GetTierFilter(project) + (Filter is null ? "" : $"&({Filter})");
         if (Classes is null)
         {
             return wanted;
@@ -59,6 +77,14 @@ internal sealed record TestSelection(string? Filter, IReadOnlyList<string>? Clas
         var length = string.Join('|', Edited.Select(name => $"FullyQualifiedName~{name}.").Prepend(NotLong));
         return $"({classes})&({length})&{wanted}";
     }
+
+    private string GetTierFilter(string project) => (Tier, project) switch
+    {
+        (TestTier.All, _) => "(Category!=System)",
+        (TestTier.Everyday, UnitTests) => "(Category!=Slow)&(Category!=System)",
+        (TestTier.Slow, IntegrationTests) => "(Category!=Everyday)&(Category!=System)",
+        _ => $"(Category={Tier})",
+    };
 
     private IEnumerable<string> GetNames(string project) =>
         _always.Concat(Classes!.Select(name => name + "."))

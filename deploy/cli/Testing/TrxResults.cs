@@ -37,6 +37,22 @@ internal static class TrxResults
         orderby tests.Sum() descending
         select (tests.Key, tests.Count(), TimeSpan.FromTicks(tests.Sum()));
 
+    /// <summary>Describes each failure once, with the tests that share it, as those of a broken fixture do.</summary>
+    public static IEnumerable<string> DescribeFailures(IEnumerable<XDocument> files) =>
+        from result in files.Descendants()
+        where result.Name.LocalName == "UnitTestResult" && (string?)result.Attribute("outcome") == "Failed"
+        let details = string.Join('\n', result.Descendants().Where(part => !part.HasElements).Select(one => one.Value))
+        group $"Failed {result.Attribute("testName")!.Value}" by details into tests
+        select string.Join('\n', tests.Append(tests.Key));
+
+    /// <summary>Returns the errors outside of any test, such as a crash.</summary>
+    public static IEnumerable<string> ReadErrors(IEnumerable<XDocument> files) =>
+        from info in files.Descendants()
+        where info.Name.LocalName == "RunInfo" && (string?)info.Attribute("outcome") == "Error"
+        let isFailedTest = info.Value.EndsWith("[FAIL]", StringComparison.Ordinal)
+        where !isFailedTest
+        select info.Value;
+
     /// <summary>The counts of one project's run.</summary>
     /// <param name="path">The result file, which is missing if the run was aborted.</param>
     /// <param name="exitCode">The exit code of <c>dotnet test</c>.</param>

@@ -7,10 +7,14 @@ public sealed class TestSelectionTests
     private static readonly TestSelection _changed = new("Name~Alert", ["Ecom.IntegrationTests.Fraud.AlertTests"]);
 
     [Theory]
-    [InlineData(false, "(Category!=System)&(Name~Alert)")]
-    [InlineData(true, "(Category=System)&(Name~Alert)")]
-    public void System_tests_run_only_on_request(bool isSystem, string filter) => Assert.Equal(
-        filter, (_changed with { Classes = null, IsSystem = isSystem }).GetFilter("Ecom.IntegrationTests"));
+    [InlineData("All", TestSelection.IntegrationTests, "(Category!=System)")]
+    [InlineData("System", TestSelection.IntegrationTests, "(Category=System)")]
+    [InlineData("Everyday", TestSelection.IntegrationTests, "(Category=Everyday)")]
+    [InlineData("Slow", TestSelection.IntegrationTests, "(Category!=Everyday)&(Category!=System)")]
+    [InlineData("Everyday", TestSelection.UnitTests, "(Category!=Slow)&(Category!=System)")]
+    [InlineData("Slow", TestSelection.UnitTests, "(Category=Slow)")]
+    public void The_category_or_else_the_project_decides_the_tier(string tier, string project, string filter) =>
+        Assert.Equal(filter, new TestSelection(null, null) { Tier = Enum.Parse<TestTier>(tier) }.GetFilter(project));
 
     [Fact]
     public void The_longest_tests_that_a_change_reaches_are_skipped() => Assert.Equal(

@@ -38,6 +38,24 @@ public sealed class TrxResultsTests
             TrxResults.RankClasses([trx]));
     }
 
+    [Fact]
+    public void Failed_tests_and_crashes_are_described_once()
+    {
+        var trx = XDocument.Parse("""
+            <TestRun xmlns="http://microsoft.com/schemas/VisualStudio/TeamTest/2010">
+              <UnitTestResult testName="Shop.A.One" outcome="Passed" />
+              <UnitTestResult testName="Shop.A.Two" outcome="Failed">
+                <Output><ErrorInfo><Message>Not 2</Message><StackTrace>at Two()</StackTrace></ErrorInfo></Output>
+              </UnitTestResult>
+              <RunInfo outcome="Error"><Text>Shop.A.Two [FAIL]</Text></RunInfo>
+              <RunInfo outcome="Error"><Text>Test host process crashed</Text></RunInfo>
+            </TestRun>
+            """);
+
+        Assert.Equal(["Failed Shop.A.Two\nNot 2\nat Two()"], TrxResults.DescribeFailures([trx]));
+        Assert.Equal(["Test host process crashed"], TrxResults.ReadErrors([trx]));
+    }
+
     private static XDocument Trx(int total, int passed) => XDocument.Parse($"""
         <?xml version="1.0" encoding="utf-8"?>
         <TestRun xmlns="http://microsoft.com/schemas/VisualStudio/TeamTest/2010">
