@@ -81,6 +81,7 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
             // The chart's tests run alone, because their replicas keep a small machine busy.
             await BusyCores.ForEachAsync(collections[true], RunAsync);
             await BusyCores.ForEachAsync(collections[false], RunAsync);
+            await Lending.LentHost.StopIdleAsync(keep: 0);
             return summary;
 
             async Task RunAsync(IGrouping<ITestCollection, IXunitTestCase> collection)

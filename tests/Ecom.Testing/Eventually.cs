@@ -8,6 +8,7 @@ public static class Eventually
     // Long enough for a correct result on a busy two-core machine. A wrong result fails anyway.
     private const int TimeoutSeconds = 120;
     private const int ReadsPerSecond = 2;
+    private const int MinIntervalMs = 30;
 
     /// <summary>Reads until the value meets the condition. On timeout, fails with the last value.</summary>
     /// <remarks>
@@ -42,7 +43,7 @@ public static class Eventually
             }
 
             // Polling uses processor time that the awaited work needs, so back off as time passes.
-            var interval = Math.Clamp(watch.ElapsedMilliseconds / 6, 30, 300);
+            var interval = Math.Clamp(watch.ElapsedMilliseconds / 6, MinIntervalMs, 300);
             await Task.Delay(TimeSpan.FromMilliseconds(interval), TimeProvider.System);
         }
     }
@@ -52,5 +53,19 @@ public static class Eventually
         ReadAsync(condition, holds => holds, seconds);
 
     /// <summary>Waits until a synchronous condition holds, or fails on timeout.</summary>
-    public static Task BeTrueAsync(Func<bool> condition) => BeTrueAsync(() => Task.FromResult(condition()));
+    public static async Task BeTrueAsync(Func<bool> condition, string failure = "False")
+    {
+        // Such a condition costs nothing to read, and often holds within milliseconds.
+        for (var pause = 1; pause < MinIntervalMs; pause *= 2)
+        {
+            if (condition())
+            {
+                return;
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(pause), TimeProvider.System);
+        }
+
+        await ReadAsync(() => Task.FromResult(condition() ? null : failure), seen => seen is null);
+    }
 }

@@ -23,7 +23,7 @@ public static class JobCycle
             var before = Count();
             (job as LeasedJob)?.Wake();
             (job as PollingCache)?.Wake();
-            await Eventually.BeTrueAsync(() => Count() > before);
+            await Eventually.BeTrueAsync(() => Count() > before, $"{job.GetType().Name} has not finished a cycle.");
         }
 
         long Count() => job is LeasedJob leased ? leased.Cycles : ((PollingCache)job).Cycles;

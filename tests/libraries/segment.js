@@ -6,7 +6,8 @@ const [host, writeKey] = process.argv.slice(2);
 const spec = JSON.parse(readFileSync(new URL("spec.json", import.meta.url)));
 
 async function send(key, events, properties) {
-  const analytics = new Analytics({ host, writeKey: key });
+  // All events go into one batch, because batches can overtake each other.
+  const analytics = new Analytics({ host, writeKey: key, flushAt: events.length });
   for (const event of events) {
     analytics.track({ event, userId: "ann", properties }, (error, sent) => console.log(
       error ? `failed ${sent.failedDelivery().reason.message}` : `sent ${sent.event.messageId} ${event}`));

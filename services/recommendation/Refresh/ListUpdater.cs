@@ -40,6 +40,11 @@ internal sealed partial class ListUpdater(
     private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
+    private volatile bool _isBuilding;
+
+    /// <summary>Whether the lists of all queued visitors have been written.</summary>
+    public bool IsIdle => _waiting.Count == 0 && !_isBuilding;
+
     /// <summary>Queues visitors for a list update and returns immediately.</summary>
     public void Enqueue(IEnumerable<string> visitors)
     {
@@ -109,6 +114,7 @@ internal sealed partial class ListUpdater(
     {
         await foreach (var _ in _wake.Reader.ReadAllAsync(stoppingToken))
         {
+            _isBuilding = true;
             while (_waiting.Take(BatchSize) is { Count: > 0 } taken)
             {
                 var started = Stopwatch.GetTimestamp();
@@ -130,6 +136,8 @@ internal sealed partial class ListUpdater(
                     await Task.Delay(2 * Stopwatch.GetElapsedTime(started), stoppingToken);
                 }
             }
+
+            _isBuilding = false;
         }
     }
 

@@ -29,6 +29,9 @@ internal sealed partial class ResponsePublisher(ResponseStore store, ILogger<Res
     private readonly Outage _outage = new();
     private Batch? _pending;
 
+    /// <summary>Whether no response is waiting to be stored.</summary>
+    public bool IsIdle => _waiting.Reader.Count == 0 && _pending is null;
+
     public void Add(ServedResponse response) => _waiting.Writer.TryWrite(response);
 
     public override async Task StopAsync(CancellationToken cancellationToken)

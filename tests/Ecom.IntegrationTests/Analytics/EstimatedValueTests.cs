@@ -90,8 +90,7 @@ public sealed class EstimatedValueTests(AnalyticsFixture analytics, AmountRulesF
     [Fact]
     public async Task Lost_sales_cover_the_days_without_stock_in_the_period_at_the_price_of_the_time()
     {
-        await using var shop = await RunningForecasting.StartAsync(
-            Analytics.Backends, null, ("Forecasting:RefreshInterval", "30.00:00:00"));
+        await using var shop = await RunningForecasting.StartAsync(("Forecasting:RefreshInterval", "30.00:00:00"));
         await using var replica = await Analytics.ConnectAsync(("Forecasting", shop.Service));
         Assert.Equal("The shop does not report its stock.", (await replica.ReadValueAsync()).LostSales.Note);
         await shop.SellAsync("mug", days: 60, unitsOn: _ => 2);

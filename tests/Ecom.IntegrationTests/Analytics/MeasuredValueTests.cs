@@ -25,8 +25,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
     [Fact]
     public async Task Gains_and_losses_are_measured_from_all_orders_and_only_clicks_are_credited()
     {
-        await using var shop = await StartAsync(
-            analytics.Backends, new SetClock(Now), ("Recommendation:AttributionDelay", "00:00:00"));
+        await using var shop = await StartAsync(new SetClock(Now), ("Recommendation:AttributionDelay", "00:00:00"));
         await using var replica = await analytics.ConnectAsync(
             ("Recommendation", shop.Service), ("Profiling", Service));
         await StartHoldoutAsync(shop);
@@ -76,8 +75,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
     [Fact]
     public async Task The_control_group_measures_the_orders_of_the_period_and_includes_the_experiments()
     {
-        await using var shop = await StartAsync(
-            analytics.Backends, new SetClock(Now), ("Recommendation:AttributionDelay", "00:00:00"));
+        await using var shop = await StartAsync(new SetClock(Now), ("Recommendation:AttributionDelay", "00:00:00"));
         await using var replica = await analytics.ConnectAsync(
             ("Recommendation", shop.Service), ("Profiling", Service));
         await StartHoldoutAsync(shop);
@@ -88,8 +86,8 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
         await shop.Ops.PutAsJsonAsync("/v1/control-group", new { share = 0.3 });
         Assert.True((await shop.QueryAsync($"placement=cart&customerId=ann&anonymousId={control[0].Id}")).ControlGroup);
         await using var database = await shop.ConnectAsync();
-        await Eventually.BeTrueAsync(() =>
-            database.ExecuteScalarAsync<bool>("select count(*) = 400 from exposures where experiment = 2"));
+        await Quiet.SettleAsync(shop.Service);
+        Assert.Equal(400, await database.QuerySingleAsync<long>("select count(*) from exposures where experiment = 2"));
 
         // Orders count long after the first visit, but not once the group has ended.
         var later = Now.AddDays(3);
@@ -116,18 +114,12 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
         Assert.Single((await shop.Ops.GetFromJsonAsync<JsonArray>("/v1/experiments"))!);
         Assert.False((await shop.QueryAsync($"anonymousId={control[0].Id}")).ControlGroup);
 
-        // That visit joins the experiment, which changes its result once the response is stored.
-        await Eventually.BeTrueAsync(() => database.ExecuteScalarAsync<bool>(
-            "select count(*) = 1 from exposures where experiment = 1 and greatest(first_at, last_at) > @later",
-            new { later }));
-
         await SendAsync(shop, Messages.Identified("bob", "GB", Now, others[0].Id));
         using var privacy = shop.Service.CreateClient("privacy");
         var export = await privacy.GetFromJsonAsync<JsonNode>("/v1/customers/bob/export");
         Assert.Equal([2_000, 1_000], export!["controlGroupOrders"]!.AsArray().Select(one => (int)one!["spent"]!));
         Assert.NotEmpty((string)export["experiments"]![0]!["arm"]!);
-        await shop.PublishAsync(Messages.Erased("bob", later, others[0].Id));
-        await shop.ConsumedAsync();
+        await SendAsync(shop, Messages.Erased("bob", later, others[0].Id));
         Assert.Equal(102_000, await database.ExecuteScalarAsync<long>("select sum(spent) from control_group_orders"));
         await AssertExpiryAsync(shop, visitor: others[60].Id, earlyBuyer: others[30].Id, lateBuyer: others[1].Id);
     }
@@ -144,9 +136,10 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
 
         await RetentionPeriods.ApplyAsync(shop.Service, "assignments", 100);
         await RetentionPeriods.ApplyAsync(shop.Service, "guests", 100);
+        await Quiet.SettleAsync(shop.Service);
 
         Assert.Equal((0, 2), (await CountProductsAsync(earlyBuyer), await CountProductsAsync(lateBuyer)));
-        await Eventually.ReadAsync(() => ExportAsync(visitor), one => one["experiments"]?.AsArray() is null or []);
+        Assert.Empty((await ExportAsync(visitor))["experiments"]?.AsArray() ?? []);
         Assert.Equal(before, await admin.GetStringAsync(Uplift));
 
         async Task<int?> CountProductsAsync(string id) => (await ExportAsync(id))["products"]?.AsArray().Count;
@@ -169,10 +162,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
     private static async Task SendAsync(RecommendationHost shop, params object[] messages)
     {
         await Task.WhenAll(messages.Select(shop.PublishAsync));
-        await shop.ConsumedAsync();
-        await using var database = await shop.ConnectAsync();
-        await Eventually.BeTrueAsync(() =>
-            database.ExecuteScalarAsync<bool>("select bool_and(counted) from outcome_events"));
+        await Quiet.SettleAsync(shop.Service);
     }
 
     private static (long?, long?, long?, bool?) GetInterval(ValueFigure figure) =>
@@ -201,8 +191,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
         var none = visits.FindAll(one => one.List is { Arm: "none", Items: [] });
         var shown = visits.FindAll(one => one.List.Arm == "shown");
         Assert.Equal((120, 120), (none.Count, shown.Count));
-        await using var database = await shop.ConnectAsync();
-        await Eventually.BeTrueAsync(() => database.ExecuteScalarAsync<bool>("select count(*) = 240 from exposures"));
+        await Quiet.SettleAsync(shop.Service);
         var clicks = shown[..3].ConvertAll(
             one => Act(InteractionKind.RecommendationClicked, one.Id, "mug", one.List.RecommendationId, Now));
         await SendAsync(

@@ -74,7 +74,7 @@ public sealed class ApiReferenceTests(OpenApiFixture api, Backends backends)
                 ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
                 ["Services:Ingestion"] = AbsentService.Address,
             });
-        await using var recommendation = await RecommendationHost.StartAsync(backends);
+        await using var recommendation = await RecommendationHost.StartAsync();
         await recommendation.SendCatalogueAsync(RecommendationHost.Product("mug"), RecommendationHost.Product("tea"));
         await recommendation.QueryAsync("customerId=ann", response => response.Products.Length == 2);
 

@@ -192,32 +192,14 @@ public sealed class AssistantTests(EmptyShop shop)
         await Admin.PostAsync(
             "fraud", "/v1/lists", new { name = "thieves", entity = "email", action = "Block", description = "Theft" });
         await Admin.PostAsync("fraud", "/v1/lists/thieves/entries", new { value = email, reason = "Theft" });
-
-        // A new list applies only once the service has loaded it.
-        await Eventually.BeTrueAsync(async () =>
-        {
-            var id = $"{Buyer}-{Guid.NewGuid():N}";
-            var payment = new { paymentId = id, customerId = id, amount = 2500, currency = "GBP", email };
-            return $"{(await Admin.PostAsync("fraud", "/v1/assess", payment))["decision"]}" != "Allow";
-        });
-        await WaitAsync(
-            "analytics",
-            $"/v1/stats?metrics=orders,product_visits&filter=campaign:for-{Buyer}",
-            stats => Read(stats["totals"]!, "orders", "product_visits") == "5 5");
-        await WaitAsync(
-            "forecasting",
-            $"/v1/products/{Uri.EscapeDataString(Jug)}/stock",
-            stock => stock["days"]?.AsArray().Sum(day => (int)day!["sold"]!) == 10);
+        await shop.Services.SettleAsync();
+        var id = TestShop.NewId(Buyer);
+        await Admin.PostAsync(
+            "fraud", "/v1/assess", new { paymentId = id, customerId = id, amount = 2500, currency = "GBP", email });
         await shop.As(Roles.Planner).PutAsync(
             "forecasting", "/v1/supply", StockedProducts.Sheet($"productId,supplier\ncup,kiln\n{Jug},kiln"));
         await Admin.PostAsync("forecasting", "/v1/forecast-runs");
-        await WaitAsync(
-            "forecasting",
-            "/v1/forecasts",
-            forecasts => forecasts.AsArray().Count(one => (int)one!["historyDays"]! >= 5) == 2);
-        await WaitAsync(
-            "forecasting", "/v1/reorder-proposals?state=open&supplier=kiln", open => open is JsonArray { Count: 2 });
-        await WaitAsync("fraud", "/v1/results/stopped", stopped => (int)stopped["undecided"]! > 0);
+        await shop.Services.SettleAsync();
 
         object Track(string name, int back, object properties) => new
         {
@@ -230,14 +212,6 @@ public sealed class AssistantTests(EmptyShop shop)
             properties,
         };
     }
-
-    private Task<JsonNode> WaitAsync(string service, string path, Func<JsonNode, bool> isReady) => Eventually.ReadAsync(
-        async () =>
-        {
-            using var response = await Admin.SendAsync(HttpMethod.Get, service, path);
-            return (await response.Content.ReadFromJsonAsync<JsonNode>())!;
-        },
-        isReady);
 
     private async Task<(JsonNode[] Tools, JsonNode[] Results)> CallAsync(
         string key, IEnumerable<(string Tool, object Arguments)> calls)

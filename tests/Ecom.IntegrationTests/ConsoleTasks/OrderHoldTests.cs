@@ -45,14 +45,7 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         await Admin.PostAsync(
             "fraud", "/v1/lists", new { name, entity = "email", action = "Review", description = "Watched buyers" });
         await Admin.PostAsync("fraud", $"/v1/lists/{name}/entries", new { value, reason = "Watched" });
-
-        // Entries take effect a moment later, and in order.
-        var email = $"probe{_id}@shop.example";
-        await Admin.PostAsync("fraud", $"/v1/lists/{name}/entries", new { value = email, reason = "Watched" });
-        await Eventually.ReadAsync(
-            () => Admin.PostAsync(
-                "fraud", "/v1/assess", new { paymentId = Guid.NewGuid(), email, amount = 100, currency = "GBP" }),
-            response => $"{response}".Contains(name, StringComparison.Ordinal));
+        await shop.Services.SettleAsync();
     }
 
     public async Task DisposeAsync()

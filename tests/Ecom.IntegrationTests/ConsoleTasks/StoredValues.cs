@@ -25,6 +25,14 @@ internal sealed class StoredValues(TestShop shop, params MarkedCustomer[] custom
         where Spell(value.Value).Any(text => found.Text.Contains(text, StringComparison.OrdinalIgnoreCase))
         select (customer, found.Place, value.Key)).ToLookup(one => one.customer, one => (one.Place, one.Key));
 
+    /// <summary>Returns the tables, and the services' parts of Redis, that hold a value.</summary>
+    public async Task<string[]> FindPlacesAsync(string value)
+    {
+        var spellings = SearchValues.Create(Spell(value), StringComparison.OrdinalIgnoreCase);
+        return await ReadTablesAsync().Concat(ReadRedisAsync())
+            .Where(one => one.Text.AsSpan().ContainsAny(spellings)).Select(one => one.Place).Distinct().ToArrayAsync();
+    }
+
     // Binary content is read as hex, in which a hash can appear as text or as its bytes.
     private static string[] Spell(string value) => [value, Convert.ToHexStringLower(Encoding.UTF8.GetBytes(value))];
 

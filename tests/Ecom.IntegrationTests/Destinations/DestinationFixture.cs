@@ -14,6 +14,8 @@ namespace Ecom.IntegrationTests.Destinations;
 /// <summary>Runs ingestion and profiling with a mock of each kind of destination.</summary>
 public abstract class DestinationFixture(Backends backends) : ProfilingFixture(backends)
 {
+    private PooledVirtualHost _broker = null!;
+
     protected ServiceHost Intake { get; private set; } = null!;
 
     /// <summary>Klaviyo, Brevo and a webhook's receiver.</summary>
@@ -29,9 +31,9 @@ public abstract class DestinationFixture(Backends backends) : ProfilingFixture(b
 
     public override async Task DisposeAsync()
     {
-        // Ingestion must stop before its virtual host goes back to the pool.
         await Intake.DisposeAsync();
         await base.DisposeAsync();
+        _broker.Dispose();
         await Task.WhenAll(Tools.Select(tool => tool.DisposeAsync().AsTask()));
         Assert.Equal("", string.Join('\n', Tools.SelectMany(tool => tool.Violations)));
     }
@@ -59,6 +61,8 @@ public abstract class DestinationFixture(Backends backends) : ProfilingFixture(b
 
     protected override async Task ConfigureAsync(Backends backends, Dictionary<string, string?> settings)
     {
+        _broker = await backends.BorrowVirtualHostAsync("profiling");
+        settings["ConnectionStrings:RabbitMq"] = $"{_broker.Address}";
         Intake = await ServiceHost.StartAsync(
             builder => builder.AddIngestion(),
             app => app.MapIngestion(),

@@ -123,9 +123,9 @@ public sealed class DestinationPropertyTests(Backends backends) : DestinationFix
         await base.DisposeAsync();
     }
 
-    protected override async Task<string> StartRecommendationAsync(Backends backends)
+    protected override async Task<string> StartRecommendationAsync()
     {
-        _recommendation = await RecommendationHost.StartAsync(backends);
+        _recommendation = await RecommendationHost.StartAsync();
         return _recommendation.Service.Address.ToString();
     }
 

@@ -6,6 +6,7 @@ using Ecom.Analytics;
 using Ecom.FeatureStore;
 using Ecom.Fraud;
 using Ecom.Ingestion;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Profiling;
 using Ecom.Recommendation;
 using Ecom.Testing;
@@ -72,22 +73,17 @@ public sealed class EventFlowTests(Backends backends) : IClassFixture<Backends>,
         var fraud = await StartAsync("fraud", b => b.AddFraud(), app => app.MapFraud());
         var analytics = await StartAsync("analytics", b => b.AddAnalytics(), app => app.MapAnalytics());
 
-        await Eventually.BeTrueAsync(async () => await OutboxRowsAsync(ingestion) == 0);
-        await ReadAsync(fraud, "fraud", "/v1/decisions/p-1", decision => decision["paymentId"] is not null);
-        await ReadAsync(profiling, "read", "/v1/customers/ann/profile", profile =>
-            profile["orders"]!.GetValue<int>() == 1 && profile["spent"]!.GetValue<long>() == 2_000
-            && profile["views"]!.GetValue<long>() == 1);
-        await ReadAsync(analytics, "read", "/v1/stats?metrics=net_sales,visits", stats =>
-            (double?)stats["totals"]!["net_sales"] == 2_000 && (double?)stats["totals"]!["visits"] == 1);
-        const string Features = "/v1/features/customer/ann?names=customer_orders_30d,customer_views_30d";
-        await ReadAsync(features, "read", Features, read =>
-            read["features"]!.AsArray().All(feature => feature!["value"]!.ToString() == "1"));
+        await Quiet.SettleAsync(_hosts);
 
+        var profile = await ReadAsync(profiling, "/v1/customers/ann/profile");
+        var totals = (await ReadAsync(analytics, "/v1/stats?metrics=net_sales,visits"))["totals"]!;
+        var read = await ReadAsync(features, "/v1/features/customer/ann?names=customer_orders_30d,customer_views_30d");
+        Assert.Equal("p-1", (string?)(await ReadAsync(fraud, "/v1/decisions/p-1"))["paymentId"]);
+        Assert.Equal((1, 2_000, 1), ((int)profile["orders"]!, (int)profile["spent"]!, (int)profile["views"]!));
+        Assert.Equal((2_000, 1), ((double)totals["net_sales"]!, (double)totals["visits"]!));
+        Assert.Equal([1, 1], read["features"]!.AsArray().Select(feature => (double)feature!["value"]!));
         string[] expected = [.. _subscribers.Select(queue => $"{queue} process"), "assess payment", "POST /v1/batch"];
-        await Eventually.ReadAsync(
-            () => Task.FromResult(string.Join(
-                ", ", expected.Except(GetSpans(traceId).Select(span => span.DisplayName)))),
-            missing => missing.Length == 0);
+        Assert.Empty(expected.Except(GetSpans(traceId).Select(span => span.DisplayName)));
     }
 
     private IEnumerable<Activity> GetSpans(string traceId) =>
@@ -103,6 +99,7 @@ public sealed class EventFlowTests(Backends backends) : IClassFixture<Backends>,
             ["ConnectionStrings:RabbitMq"] = _virtualHost.ToString(),
             ["Services:Training"] = AbsentService.Address,
             ["Services:Ingestion"] = AbsentService.Address,
+            ["Profiling:VisitInterval"] = "00:00:00",
         };
         if (schema == "ingestion")
         {
@@ -151,16 +148,6 @@ public sealed class EventFlowTests(Backends backends) : IClassFixture<Backends>,
         (await ingestion.CreateClient("ops").GetFromJsonAsync<JsonNode>("/v1/summary"))!
             ["outbox"]!["rows"]!.GetValue<long>();
 
-    private static Task<JsonNode?> ReadAsync(
-        ServiceHost host, string scope, string path, Func<JsonNode, bool> fits)
-    {
-        var client = host.CreateClient(scope);
-        return Eventually.ReadAsync(
-            async () =>
-            {
-                using var response = await client.GetAsync(path);
-                return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode>() : null;
-            },
-            read => read is not null && fits(read));
-    }
+    private static async Task<JsonNode> ReadAsync(ServiceHost host, string path) =>
+        (await host.CreateClient("admin").GetFromJsonAsync<JsonNode>(path))!;
 }

@@ -11,6 +11,7 @@ using Ecom.Contracts.Payments;
 using Ecom.FeatureStore;
 using Ecom.Fraud;
 using Ecom.Ingestion;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Profiling;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -74,29 +75,28 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         using var client = _hosts["ingestion"].CreateClient("ingest");
         var senders = new FieldSenders(client);
         await senders.SignUpAsync();
+        await Quiet.SettleAsync(_hosts.Values);
         const string Counted = "customer_event_newsletter_signed_up_30d";
-        await ReadAsync("fraud", "fraud", "/v1/features/customer/ann", read => Is(read["features"]![Counted], 1));
-        await ReadAsync(
-            "feature_store", "read", $"/v1/features/customer/ann?names={Counted}",
-            read => Is(read["features"]![0]!["value"], 1));
+        var stored = await ReadAsync("feature_store", $"/v1/features/customer/ann?names={Counted}");
+        Assert.Equal(1, (double?)stored["features"]![0]!["value"]);
+        Assert.Equal(1, (double?)(await ReadAsync("fraud", "/v1/features/customer/ann"))["features"]![Counted]);
 
         await senders.SendAsync();
+        await Quiet.SettleAsync(_hosts.Values);
 
-        await ReadAsync("fraud", "fraud", "/v1/decisions/p-1", decision =>
-            decision["reasons"]!.AsArray().Any(reason => reason!["code"]!.GetValue<string>() == "signed_up"));
-        await HoldsAsync(() => FindMissingAsync(SentFields.All));
+        var decision = await ReadAsync("fraud", "/v1/decisions/p-1");
+        Assert.Contains("signed_up", decision["reasons"]!.AsArray().Select(reason => (string?)reason!["code"]));
+        AssertNone(await FindMissingAsync(SentFields.All));
         await CheckMessagesAsync();
         Assert.DoesNotContain(
             (await Stores.ReadTrainingAsync())["payment"], vector => vector.AsObject().ContainsKey(SignedUp));
         await CheckAudienceAsync();
-        await ReadAsync(
-            "analytics", "read", "/v1/stats?metrics=orders",
-            stats => Is(stats["totals"]!["orders"], FieldSenders.Count));
+        var stats = await ReadAsync("analytics", "/v1/stats?metrics=orders");
+        Assert.Equal(FieldSenders.Count, (double?)stats["totals"]!["orders"]);
         await CheckErasureAsync(before);
     }
 
-    private static Task<string> HoldsAsync(Func<Task<string[]>> findErrors) =>
-        Eventually.ReadAsync(async () => string.Join('\n', await findErrors()), faults => faults.Length == 0);
+    private static void AssertNone(string[] faults) => Assert.True(faults is [], string.Join('\n', faults));
 
     private async Task<List<(string Where, string?[] Values, Place Place)>> LookUpAsync(IEnumerable<SentField> fields)
     {
@@ -160,7 +160,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
             return (await response.Content.ReadFromJsonAsync<JsonNode>())!["size"]!.GetValue<long>();
         }
 
-        await Eventually.ReadAsync(() => SizeAsync($"{SignedUp} >= 1"), size => size == 1);
+        Assert.Equal(1, await SizeAsync($"{SignedUp} >= 1"));
         Assert.Equal(0, await SizeAsync($"{SignedUp} >= 2"));
     }
 
@@ -169,6 +169,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         using var client = _hosts["ingestion"].CreateClient("admin");
         using var erased = await client.PostAsync("/v1/customers/ann/erase", null);
         Assert.Equal(HttpStatusCode.Accepted, erased.StatusCode);
+        await Quiet.SettleAsync(_hosts.Values);
 
         SentField[] personal = [.. SentFields.All.Where(field => field.Stays is null)];
 
@@ -182,7 +183,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
             @"^(ingestion\.events|feature_store\.shop_events|fraud\.decisions|profiling\.(events|customers)) ");
         bool HasTrace(string row) => trace.Matches(row).Any(found =>
             !SentFields.Anonymised.Any(kept => kept.Table == row.Split(' ')[0] && kept.Value == found.Value));
-        await HoldsAsync(async () =>
+        AssertNone(
         [
             .. (await LookUpAsync(personal)).Where(found => found.Values.Length > 0).Select(found => found.Where),
             .. (await Stores.ReadAllTablesAsync()).Except(before).Where(row => HasTrace(row)
@@ -194,8 +195,6 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
     private static IEnumerable<string> Queues(string service, params string[] messages) =>
         messages.Select(message => $"{service}-{message}");
 
-    private static bool Is(JsonNode? value, double wanted) => value?.GetValue<double>() == wanted;
-
     private async Task StartAsync(string schema, Action<WebApplicationBuilder> add, Action<WebApplication> map)
     {
         var database = (await backends.CreateDatabaseAsync(schema)).ConnectionString;
@@ -206,6 +205,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
             ["ConnectionStrings:RabbitMq"] = _virtualHost.ToString(),
             ["Services:Training"] = AbsentService.Address,
             ["Services:Ingestion"] = AbsentService.Address,
+            ["Profiling:VisitInterval"] = "00:00:00",
             ["Shop:Events:0"] = "Newsletter Signed Up",
         };
         if (schema == "ingestion")
@@ -226,15 +226,6 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         _hosts[schema] = await ServiceHost.StartAsync(add, map, configuration);
     }
 
-    private Task<JsonNode?> ReadAsync(string service, string scope, string path, Func<JsonNode, bool> fits)
-    {
-        var client = _hosts[service].CreateClient(scope);
-        return Eventually.ReadAsync(
-            async () =>
-            {
-                using var response = await client.GetAsync(path);
-                return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode>() : null;
-            },
-            read => read is not null && fits(read));
-    }
+    private async Task<JsonNode> ReadAsync(string service, string path) =>
+        (await _hosts[service].CreateClient("admin").GetFromJsonAsync<JsonNode>(path))!;
 }

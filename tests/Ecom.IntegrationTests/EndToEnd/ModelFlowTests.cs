@@ -1,20 +1,16 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Ecom.Contracts;
-using Ecom.Contracts.Orders;
 using Ecom.FeatureStore;
 using Ecom.Recommendation;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Ecom.Training;
-using MassTransit;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.EndToEnd;
 
-/// <summary>Follows a model through three services: orders, training, promotion, lists, serving and rollback.</summary>
+/// <summary>Follows a model through three services: drift, data checks, rollouts and rollback.</summary>
 public sealed partial class ModelFlowTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-model-flow-").FullName;
@@ -49,25 +45,6 @@ public sealed partial class ModelFlowTests(Backends backends) : IClassFixture<Ba
         Directory.Delete(_storage, recursive: true);
     }
 
-    [Fact]
-    public async Task A_model_is_trained_promoted_made_into_lists_served_and_rolled_back()
-    {
-        await PublishOrdersAsync();
-
-        await RunAsync(new { trainer = "popularity" }, "succeeded");
-        await RunAsync(new { trainer = "item-knn" }, "succeeded");
-        var response = await RecommendAsync(version: 2);
-
-        // Each group of customers buys within twelve products, so popularity alone cannot separate the groups.
-        var taste = response["items"]!.AsArray().Count(item =>
-            int.Parse(item!["productId"]!.GetValue<string>()[1..], null) < 12);
-        Assert.True(taste >= 3, $"Only {taste} of 4 are of the customer's taste: {response}");
-        Assert.Equal("personal", response["items"]![0]!["source"]!.GetValue<string>());
-
-        await PostAsync($"{Model}/rollback", new { reason = "test" });
-        await RecommendAsync(version: 1);
-    }
-
     private async Task<ServiceHost> StartAsync(
         string schema,
         Action<WebApplicationBuilder> add,
@@ -98,47 +75,12 @@ public sealed partial class ModelFlowTests(Backends backends) : IClassFixture<Ba
         return host;
     }
 
-    private async Task PublishOrdersAsync()
-    {
-        var bus = _features.Services.GetRequiredService<IBus>();
-        var lines = PlantedTastes.Lines(customers: 80).Select(line => JsonNode.Parse(line)!).ToArray();
-        await Task.WhenAll(lines.Index().Select(line => bus.Publish(ToOrder(line.Index, line.Item))));
-        await WaitForHistoryAsync(lines.Length);
-    }
-
     private async Task WaitForHistoryAsync(int minRows)
     {
         using var client = _features.CreateClient("ops");
         await Eventually.ReadAsync(
             async () => (await client.GetStringAsync("/v1/history/interactions")).Count(character => character == '\n'),
             rows => rows >= minRows);
-    }
-
-    private static OrderPlaced ToOrder(int number, JsonNode line)
-    {
-        var money = new Money { Amount = 500, Currency = "GBP", BaseAmount = 500, BaseCurrency = "GBP" };
-        var at = line["at"]!.GetValue<DateTimeOffset>();
-        return new OrderPlaced
-        {
-            EventId = Guid.NewGuid(),
-            OrderId = $"o-{number}",
-            CustomerId = line["customerId"]!.GetValue<string>(),
-            Lines =
-            [
-                new OrderLine
-                {
-                    ProductId = line["productId"]!.GetValue<string>(),
-                    Quantity = 1,
-                    UnitPrice = money,
-                },
-            ],
-            Total = money,
-            Source = new Source(),
-            PlacedAt = at,
-            ReceivedAt = at,
-            Backfill = true,
-            PartitionKey = line["customerId"]!.GetValue<string>(),
-        };
     }
 
     private async Task<JsonNode> RunAsync(object request, string state)

@@ -1,7 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Models;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -9,12 +8,12 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-public sealed class AccuracyTests(Backends backends) : IClassFixture<Backends>
+public sealed class AccuracyTests
 {
     [Fact]
     public async Task A_week_of_much_worse_forecasts_is_announced_once()
     {
-        await using var shop = await RunningForecasting.StartAsync(backends);
+        await using var shop = await RunningForecasting.StartAsync();
         var sent = new List<ModelQualityDegraded>();
         var bus = shop.Service.Services.GetRequiredService<IBusControl>();
         await bus.ConnectReceiveEndpoint("hears-of-falls", endpoint => endpoint.Handler<ModelQualityDegraded>(context =>

@@ -21,7 +21,7 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
     public async Task Sizes_locations_and_bundles_are_planned_as_a_shop_sends_them()
     {
         var broker = (await backends.CreateVirtualHostAsync()).ToString();
-        await using var shop = await StartAsync(backends, null, ("ConnectionStrings:RabbitMq", broker));
+        await using var shop = await StartAsync(("ConnectionStrings:RabbitMq", broker));
         await using var ingestion = await StartIngestionAsync(shop, broker);
         using var sender = ingestion.CreateClient("admin");
         await PutAsync("tee-M", """{"name": "Tee M", "stock": 3}""");
@@ -72,7 +72,7 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task A_bundle_takes_its_parts_whenever_its_contents_arrive()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await shop.StockAsync("can", 1000);
         await shop.SellAsync("crate", 30, _ => 1);
         var outdated = Bundle("crate", ("can", 1));
@@ -118,7 +118,7 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Launches_are_proposed_before_their_first_sale_and_bad_ones_are_explained()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         using var http = shop.Service.CreateClient("admin");
         var planner = new PlanningClient(http);
         await shop.PublishAsync(shop.Product("old", 30));

@@ -1,6 +1,5 @@
 using System.Net;
 using Dapper;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -8,12 +7,12 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-public sealed class DemandChangeTests(Backends backends) : IClassFixture<Backends>
+public sealed class DemandChangeTests
 {
     [Fact]
     public async Task Shifts_gaps_and_closed_weekdays_are_forecast_and_listed()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await SellAsync(shop);
         var weekdays = await shop.ForecastAsync("weekdays", forecast => forecast.HistoryDays > 130);
 

@@ -1,19 +1,18 @@
 using Ecom.Contracts;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests which orders count as demand, and on which days.</summary>
-public sealed class DemandTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class DemandTests : IAsyncLifetime
 {
     private RunningForecasting? _running;
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

@@ -5,7 +5,6 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -14,7 +13,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>A shop that sells three times as much on each fair, and nothing on the days that it is closed.</summary>
-public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class EventTests : IAsyncLifetime
 {
     private const int Days = 140;
 
@@ -24,7 +23,7 @@ public sealed class EventTests(Backends backends) : IClassFixture<Backends>, IAs
 
     public async Task InitializeAsync()
     {
-        _running = await StartAsync(backends, more: ("Forecasting:RefreshInterval", "30.00:00:00"));
+        _running = await StartAsync(("Forecasting:RefreshInterval", "30.00:00:00"));
         foreach (var (product, category) in new[] { ("tea", "Drinks / Tea"), ("cola", "Drinks"), ("pen", "Office") })
         {
             await Shop.PublishAsync(Shop.Product(product, stock: 100) with

@@ -3,18 +3,17 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests the forecast and demand lists, as files and by category.</summary>
-public sealed class ForecastListTests(Backends backends) : IClassFixture<Backends>
+public sealed class ForecastListTests
 {
     [Fact]
     public async Task A_category_without_products_is_rejected_and_one_without_sales_is_empty()
     {
-        await using var shop = await RunningForecasting.StartAsync(backends);
+        await using var shop = await RunningForecasting.StartAsync();
         await shop.PublishAsync(shop.Product("tea", stock: 5) with { Category = "Drinks / Tea" });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == 1);
 
@@ -41,7 +40,7 @@ public sealed class ForecastListTests(Backends backends) : IClassFixture<Backend
     [Fact]
     public async Task A_file_has_every_row_and_no_formula()
     {
-        await using var shop = await RunningForecasting.StartAsync(backends);
+        await using var shop = await RunningForecasting.StartAsync();
         await shop.PublishAsync(shop.Product("tea", stock: 5) with { Name = "=1+1", Category = "@home" });
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == 1);
         await shop.SellAsync("tea", days: 40, _ => 10);

@@ -1,19 +1,18 @@
 using System.Net;
 using System.Net.Http.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-public sealed class ForecastingTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class ForecastingTests : IAsyncLifetime
 {
     private RunningForecasting? _running;
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

@@ -1,6 +1,5 @@
 using System.Net.Http.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -9,13 +8,13 @@ namespace Ecom.IntegrationTests.Forecasting;
 /// <summary>
 /// Forecasts and corrections are evaluated on the days that were forecast. The forecast is ten units a day.
 /// </summary>
-public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
+public sealed class HorizonTests
 {
     [Fact]
     public async Task Each_full_week_ahead_is_evaluated_once_it_is_over()
     {
         await using var shop = await StartAsync(
-            backends, null, ("Forecasting:HorizonDays", "24"), ("Forecasting:RefreshInterval", "30.00:00:00"));
+            ("Forecasting:HorizonDays", "24"), ("Forecasting:RefreshInterval", "30.00:00:00"));
         await shop.SellAsync("tea", days: 56, _ => 10);
         await shop.ForecastAsync("tea", f => f.HistoryDays == 56);
 
@@ -44,7 +43,7 @@ public sealed class HorizonTests(Backends backends) : IClassFixture<Backends>
     [InlineData("2026-11-10")]
     public async Task A_long_correction_is_evaluated_on_the_days_that_were_forecast(string firstDay)
     {
-        await using var shop = await StartAsync(backends, null, ("Forecasting:RefreshInterval", "30.00:00:00"));
+        await using var shop = await StartAsync(("Forecasting:RefreshInterval", "30.00:00:00"));
         await shop.SellAsync("tea", days: 56, _ => 10);
         await shop.ForecastAllAsync();
         using var made = await shop.Service.CreateClient("ops").PostAsJsonAsync(

@@ -1,18 +1,17 @@
 using System.Net.Http.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>A forecast reports what it excludes.</summary>
-public sealed class LeftOutTests(Backends backends) : IClassFixture<Backends>
+public sealed class LeftOutTests
 {
     [Fact]
     public async Task The_effect_of_a_first_promotion_is_reported_as_unknown()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await shop.SellAsync("tea", days: 56, _ => 10);
         await shop.ForecastAllAsync();
         Assert.Equal(new Response(280, 0, 0, null, null, null), await ReadAsync(shop));
@@ -29,7 +28,7 @@ public sealed class LeftOutTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task The_ten_largest_excluded_orders_are_listed()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await shop.SellAsync("tea", days: 56, _ => 10);
         foreach (var back in Enumerable.Range(1, 11))
         {

@@ -5,14 +5,13 @@ using System.Text;
 using System.Text.Json;
 using Ecom.Contracts.Forecasts;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Competitors' prices, by sheet, by request and by message.</summary>
-public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class MarketTests : IAsyncLifetime
 {
     private const string Prices = "/v1/market-prices";
     private const string Forecast = "/v1/products/tea/price-forecast";
@@ -21,7 +20,7 @@ public sealed class MarketTests(Backends backends) : IClassFixture<Backends>, IA
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await StartAsync(backends);
+    public async Task InitializeAsync() => _running = await StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

@@ -1,13 +1,12 @@
 using Ecom.Client;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>A planner compares methods and pins one, using the typed client.</summary>
-public sealed class MethodTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class MethodTests : IAsyncLifetime
 {
     private RunningForecasting _shop = null!;
 
@@ -18,7 +17,7 @@ public sealed class MethodTests(Backends backends) : IClassFixture<Backends>, IA
     // Four per day, but eight in the last week.
     public async Task InitializeAsync()
     {
-        _shop = await StartAsync(backends);
+        _shop = await StartAsync();
         await _shop.SellAsync("tea", days: 70, unitsOn: day => day > LastDay.AddDays(-7) ? 8 : 4);
         await _shop.ForecastAsync("tea", f => f.HistoryDays == 70);
     }

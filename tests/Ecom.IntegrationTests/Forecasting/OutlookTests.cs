@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Client;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -12,12 +11,12 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>The year ahead and its back-test. The last day of sales is Friday, 20 November 2026.</summary>
-public sealed class OutlookTests(Backends backends) : IClassFixture<Backends>
+public sealed class OutlookTests
 {
     [Fact]
     public async Task Twelve_months_add_up_over_products_and_stand_beside_last_year()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await ExecuteAsync(shop, $"""
             insert into products (product_id, version, name, category, group_id, price, active)
             values ('tea', 1, 'Tea', 'Drinks / Hot', null, 300, true), ('cap-s', 1, 'S', 'Hats', 'cap', 500, true),
@@ -71,7 +70,7 @@ public sealed class OutlookTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Missing_history_is_unknown_but_a_low_season_is_zero()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         var client = new PlanningClient(shop.Service.CreateClient("read"));
 
         // The history starts on 25 May, apart from two old orders. Nothing was sold in July and August.
@@ -100,7 +99,7 @@ public sealed class OutlookTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Lead_times_and_what_if_reach_a_year_ahead()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await ExecuteAsync(shop, Import("tea", 140, "10"));
         using var ops = shop.Service.CreateClient("ops");
         using var near = await ops.PutAsJsonAsync("/v1/products/tea/supply", new { leadTimeDays = 27 });
@@ -130,7 +129,7 @@ public sealed class OutlookTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task An_old_import_gets_a_backtest_that_knows_nothing_after_its_origins()
     {
-        await using var shop = await StartAsync(backends, null, ("Forecasting:BacktestProducts", "10"));
+        await using var shop = await StartAsync(("Forecasting:BacktestProducts", "10"));
         await shop.PassAsync(days: 100);
         await ExecuteAsync(
             shop, Import("tea", 180, "case when back < 28 then 40 else 10 end") + Import("new", 28, "1"));

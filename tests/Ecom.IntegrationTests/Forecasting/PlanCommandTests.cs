@@ -4,13 +4,12 @@ using Ecom.Cli.Infrastructure;
 using Ecom.Client;
 using Ecom.Contracts;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Runs <c>./ecom plan</c> as a process, in a separate checkout where only forecasting runs.</summary>
-public sealed class PlanCommandTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class PlanCommandTests : IAsyncLifetime
 {
     private const string Command = "ecom-cli";
 
@@ -21,7 +20,7 @@ public sealed class PlanCommandTests(Backends backends) : IClassFixture<Backends
 
     public async Task InitializeAsync()
     {
-        _running = await RunningForecasting.StartAsync(backends);
+        _running = await RunningForecasting.StartAsync();
 
         // The command searches for its checkout upwards from its own file, so that file cannot be a link.
         foreach (var file in new DirectoryInfo(AppContext.BaseDirectory).EnumerateFileSystemInfos())

@@ -3,13 +3,12 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests plans that are uploaded as sheets, repeatedly and with some invalid lines.</summary>
-public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class PlanFileTests : IAsyncLifetime
 {
     private RunningForecasting? _running;
 
@@ -17,7 +16,7 @@ public sealed class PlanFileTests(Backends backends) : IClassFixture<Backends>, 
 
     public async Task InitializeAsync()
     {
-        _running = await RunningForecasting.StartAsync(backends);
+        _running = await RunningForecasting.StartAsync();
         foreach (var product in new[] { "tea", "mint", "pen" })
         {
             await Shop.PublishAsync(Shop.Product(product, stock: 100) with

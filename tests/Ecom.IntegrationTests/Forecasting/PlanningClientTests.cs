@@ -1,6 +1,5 @@
 using Ecom.Client;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -8,14 +7,14 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>A planner's program, written with the typed client.</summary>
-public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backends>
+public sealed class PlanningClientTests
 {
     private const string Supplier = "Leaf & Co";
 
     [Fact]
     public async Task A_program_plans_supply_prices_and_events_and_sees_how_it_turned_out()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await SellAsync(shop);
         var ops = new PlanningClient(shop.Service.CreateClient("ops"));
         var read = new PlanningClient(shop.Service.CreateClient("read"));
@@ -44,7 +43,7 @@ public sealed class PlanningClientTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task An_order_whose_response_is_lost_is_not_placed_twice()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await shop.StockAsync("tea", 5);
         using var line = new LossyHandler();
         var services = new ServiceCollection().AddEcomClient(settings =>

@@ -3,13 +3,12 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Ecom.Contracts.Catalogue;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Each product is replenished according to its own policy.</summary>
-public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class PolicyTests : IAsyncLifetime
 {
     private const string Path = "/v1/products/tea/supply";
 
@@ -17,7 +16,7 @@ public sealed class PolicyTests(Backends backends) : IClassFixture<Backends>, IA
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

@@ -5,7 +5,6 @@ using Ecom.Client;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting.Sales;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -13,7 +12,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Prices changed every ten days, at an elasticity of -4. The catalogue has only today's 20.00.</summary>
-public sealed class PriceAdviceTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class PriceAdviceTests : IAsyncLifetime
 {
     private const int Days = 140;
 
@@ -23,7 +22,7 @@ public sealed class PriceAdviceTests(Backends backends) : IClassFixture<Backends
 
     private HttpClient Planner => _shop.Service.CreateClient("ops");
 
-    public async Task InitializeAsync() => _shop = await StartAsync(backends);
+    public async Task InitializeAsync() => _shop = await StartAsync();
 
     public async Task DisposeAsync() => await _shop.DisposeAsync();
 

@@ -4,20 +4,19 @@ using Ecom.Algorithms.Pricing;
 using Ecom.Client;
 using Ecom.Contracts.Orders;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Markdowns and price tests. Today is 21 November 2026.</summary>
-public sealed class PriceScheduleTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class PriceScheduleTests : IAsyncLifetime
 {
     private RunningForecasting _shop = null!;
 
     private PlanningClient Client => new(_shop.Service.CreateClient("read"));
 
-    public async Task InitializeAsync() => _shop = await StartAsync(backends);
+    public async Task InitializeAsync() => _shop = await StartAsync();
 
     public async Task DisposeAsync() => await _shop.DisposeAsync();
 

@@ -4,14 +4,13 @@ using System.Text.Json;
 using Ecom.Client;
 using Ecom.Contracts.Orders;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>A shop that sold twice as much each time that its tea cost a quarter less.</summary>
-public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class PriceTests : IAsyncLifetime
 {
     private const int Days = 112;
 
@@ -26,7 +25,7 @@ public sealed class PriceTests(Backends backends) : IClassFixture<Backends>, IAs
 
     public async Task InitializeAsync()
     {
-        _running = await StartAsync(backends, more: ("Forecasting:RefreshInterval", "30.00:00:00"));
+        _running = await StartAsync(("Forecasting:RefreshInterval", "30.00:00:00"));
         await Task.WhenAll(Enumerable.Range(0, Days).SelectMany(SoldOn).Select(Shop.PublishAsync));
 
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == _unitsByProduct.Count * Days);

@@ -1,13 +1,12 @@
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Versions of a product may come in any order, and more than once.</summary>
-public sealed class ProductHistoryTests(Backends backends) : IClassFixture<Backends>
+public sealed class ProductHistoryTests
 {
     private static readonly DateTimeOffset _first = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly long[] _prices = [1000, 800, 1000, 1000];
@@ -15,7 +14,7 @@ public sealed class ProductHistoryTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task Prices_and_stock_have_the_same_history_in_any_order_of_arrival()
     {
-        await using var shop = await RunningForecasting.StartAsync(backends);
+        await using var shop = await RunningForecasting.StartAsync();
         var stock = shop.Service.Services.GetRequiredService<StockStore>();
         var prices = shop.Service.Services.GetRequiredService<PriceStore>();
 

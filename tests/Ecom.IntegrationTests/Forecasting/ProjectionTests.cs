@@ -5,7 +5,6 @@ using Ecom.Client;
 using Ecom.Contracts.Catalogue;
 using Ecom.Forecasting.Sales;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -13,7 +12,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tea sells 10 a day at 5 pounds and costs 2. An order takes 7 days and covers 15.</summary>
-public sealed class ProjectionTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class ProjectionTests : IAsyncLifetime
 {
     private RunningForecasting? _running;
 
@@ -28,7 +27,7 @@ public sealed class ProjectionTests(Backends backends) : IClassFixture<Backends>
     // The history is imported, so the forecast stays the same while days pass.
     public async Task InitializeAsync()
     {
-        _running = await StartAsync(backends);
+        _running = await StartAsync();
         await Task.WhenAll(Enumerable.Range(0, 60).Select(back =>
             Shop.PublishAsync(Order($"o{back}", "tea", 10, LastDay.AddDays(-back)) with { Backfill = true })));
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == 60);

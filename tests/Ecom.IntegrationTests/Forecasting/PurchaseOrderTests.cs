@@ -3,13 +3,12 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests purchase orders from placement to the last received unit.</summary>
-public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class PurchaseOrderTests : IAsyncLifetime
 {
     private const string Orders = "/v1/purchase-orders";
 
@@ -17,7 +16,7 @@ public sealed class PurchaseOrderTests(Backends backends) : IClassFixture<Backen
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

@@ -2,7 +2,6 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Client;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -10,8 +9,6 @@ namespace Ecom.IntegrationTests.Forecasting;
 /// <summary>A shop that keeps its books in pounds and also buys in yen. Each test adds a supplier of its own.</summary>
 public sealed class PurchasingShop : IAsyncLifetime
 {
-    private readonly Backends _backends = new();
-
     public static DateOnly Today { get; } = new(2026, 11, 21);
 
     public HttpClient Http => Running.Service.CreateClient("admin");
@@ -22,10 +19,7 @@ public sealed class PurchasingShop : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await _backends.InitializeAsync();
         Running = await RunningForecasting.StartAsync(
-            _backends,
-            null,
             ("Shop:Rates:0:Currency", "JPY"),
             ("Shop:Rates:0:Rate", "0.0053"),
             ("Shop:Rates:1:Currency", "JPY"),
@@ -36,7 +30,6 @@ public sealed class PurchasingShop : IAsyncLifetime
     public async Task DisposeAsync()
     {
         await Running.DisposeAsync();
-        await _backends.DisposeAsync();
     }
 
     /// <summary>Adds a supplier with a cup for ¥350 and a jug for £5.30, each with 5 in stock.</summary>

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -12,13 +11,13 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Learnt effects are updated when the shop corrects its data. Drinks sold double one week in four.</summary>
-public sealed class RelearningTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class RelearningTests : IAsyncLifetime
 {
     private RunningForecasting _shop = null!;
 
     public async Task InitializeAsync()
     {
-        _shop = await StartAsync(backends, null, ("Forecasting:RefreshInterval", "30.00:00:00"));
+        _shop = await StartAsync(("Forecasting:RefreshInterval", "30.00:00:00"));
         await RunAsync("""
             insert into order_lines (order_id, product_id, placed_at, day, units, revenue)
             select product || back, product, @LastDay - make_interval(days => back), @LastDay::date - back,

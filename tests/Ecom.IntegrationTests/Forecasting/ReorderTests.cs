@@ -2,20 +2,19 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using Ecom.Client;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests that reorder proposals are realistic.</summary>
-public sealed class ReorderTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class ReorderTests : IAsyncLifetime
 {
     private RunningForecasting? _running;
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

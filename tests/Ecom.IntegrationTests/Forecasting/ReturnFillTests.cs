@@ -3,15 +3,13 @@ using Ecom.Forecasting.Sales;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.IntegrationTests.Orders;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Forecasting has its own broker here, so it can learn of refunds only from ingestion's log.</summary>
-public sealed class ReturnFillTests(Backends backends, IngestionFixture ingestion)
-    : IClassFixture<Backends>, IClassFixture<IngestionFixture>
+public sealed class ReturnFillTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
     public async Task Earlier_refunds_are_read_from_the_log_in_their_newest_state()
@@ -21,7 +19,7 @@ public sealed class ReturnFillTests(Backends backends, IngestionFixture ingestio
         await SendAsync(failed.Version(0, "a"), failed.Refund(1, "a"));
         await SendAsync(failed.Refund(2, "a", new { refund_id = "failed-r1", status = "failed" }));
         await using var shop = await RunningForecasting.StartAsync(
-            backends, null, ("Services:Ingestion", $"{ingestion.Service.Address}"));
+            ("Services:Ingestion", $"{ingestion.Service.Address}"));
 
         await shop.Service.Services.GetRequiredService<ReturnStore>().SaveFillAsync(null, isDone: false, default);
         await Eventually.BeTrueAsync(async () =>

@@ -1,6 +1,5 @@
 using Ecom.Forecasting.Runs;
 using Ecom.Storage.Postgres;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -8,7 +7,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests run requests that arrive just as another run ends.</summary>
-public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
+public sealed class RunRequestTests
 {
     [Fact]
     public async Task A_request_succeeds_even_if_a_run_ends_at_the_same_moment()
@@ -21,7 +20,7 @@ public sealed class RunRequestTests(Backends backends) : IClassFixture<Backends>
             end $$;
             create trigger end_runs after insert on forecast_runs execute function end_runs();
             """;
-        await using var shop = await RunningForecasting.StartAsync(backends);
+        await using var shop = await RunningForecasting.StartAsync();
         var services = shop.Service.Services;
         await services.GetRequiredService<NpgsqlDataSource>()
             .ExecuteAsync(EndImmediately, null, CancellationToken.None);

@@ -4,14 +4,16 @@ using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
-using Ecom.Forecasting;
 using Ecom.Forecasting.Refresh;
 using Ecom.Forecasting.Reorders;
+using Ecom.IntegrationTests.Infrastructure;
+using Ecom.IntegrationTests.Lending;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
+using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
@@ -20,69 +22,48 @@ internal sealed class RunningForecasting : IAsyncDisposable
 {
     public static readonly DateTimeOffset LastDay = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
-    private readonly Dictionary<string, string?> _configuration;
-    private readonly PooledVirtualHost _broker;
-    private ServiceHost? _service;
+    private LentHost _host = null!;
     private int _versions;
     private bool _hasNewSales;
 
-    private RunningForecasting(Dictionary<string, string?> configuration, PooledVirtualHost broker) =>
-        (_configuration, _broker) = (configuration, broker);
-
     public SetClock Clock { get; } = new(LastDay.AddHours(20));
 
-    public ServiceHost Service => _service!;
+    public ServiceHost Service => _host.Service;
 
-    /// <param name="backends">Provides the broker and the database.</param>
-    /// <param name="store">Fills the database, given its connection string, before the service starts.</param>
-    /// <param name="more">Further settings.</param>
-    public static async Task<RunningForecasting> StartAsync(
-        Backends backends, Func<string, Task>? store = null, params (string Key, string Value)[] more)
+    public static async Task<RunningForecasting> StartAsync(params (string Key, string Value)[] settings)
     {
-        var database = store is null
-            ? await backends.CreateDatabaseAsync("forecasting")
-            : await backends.CreateEmptyDatabaseAsync("forecasting");
-        await (store?.Invoke(database.ConnectionString) ?? Task.CompletedTask);
-        var broker = await backends.BorrowVirtualHostAsync("forecasting");
         var configuration = new Dictionary<string, string?>
         {
-            ["ConnectionStrings:Postgres"] = database.ConnectionString,
-            ["ConnectionStrings:RabbitMq"] = broker.Address.ToString(),
             ["Forecasting:ReorderInterval"] = "00:00:01",
             ["Forecasting:BacktestProducts"] = "0",
         };
-        var shop = new RunningForecasting(configuration, broker);
-        foreach (var (key, value) in more)
+        foreach (var (key, value) in settings)
         {
-            shop._configuration[key] = value;
+            configuration[key] = value;
         }
 
-        shop._service = await shop.StartReplicaAsync();
+        var shop = new RunningForecasting();
+        shop._host = await LentHost.BorrowAsync("forecasting", shop.Clock, configuration);
         return shop;
     }
 
-    public Task<ServiceHost> StartReplicaAsync() => ServiceHost.StartAsync(
-        builder =>
-        {
-            builder.Services.AddSingleton<TimeProvider>(Clock);
-            builder.AddForecasting();
-        },
-        app => app.MapForecasting(),
-        _configuration);
+    /// <param name="backends">Provides the database.</param>
+    /// <param name="store">Fills the database, given its connection string, before the service starts.</param>
+    /// <param name="more">Further settings.</param>
+    public static async Task<RunningForecasting> StartAsync(
+        Backends backends, Func<string, Task> store, params (string Key, string Value)[] more)
+    {
+        var database = (await backends.CreateEmptyDatabaseAsync("forecasting")).ConnectionString;
+        await store(database);
+        return await StartAsync([("ConnectionStrings:Postgres", database), .. more]);
+    }
+
+    public Task<ServiceHost> StartReplicaAsync() => _host.StartReplicaAsync();
 
     /// <summary>Restarts the service with a changed setting.</summary>
-    public async Task RestartAsync(string setting, string value)
-    {
-        await Service.DisposeAsync();
-        _configuration[setting] = value;
-        _service = await StartReplicaAsync();
-    }
+    public Task RestartAsync(string setting, string value) => _host.RestartAsync(() => _host.Settings[setting] = value);
 
-    public async ValueTask DisposeAsync()
-    {
-        await Service.DisposeAsync();
-        _broker.Dispose();
-    }
+    public async ValueTask DisposeAsync() => await _host.ReturnAsync();
 
     /// <summary>
     /// Publishes one order a day, ending on <see cref="LastDay"/> or the given number of days before it.
@@ -138,8 +119,17 @@ internal sealed class RunningForecasting : IAsyncDisposable
         Clock.Now = Clock.Now.AddDays(days);
     }
 
-    public Task<List<Proposal>> ReadProposalsAsync(Func<List<Proposal>, bool> fits, string query = "") =>
-        Eventually.ReadAsync(() => ReadAsync<List<Proposal>>($"/v1/reorder-proposals{query}"), fits);
+    /// <summary>Waits until the service is quiet, and asserts that its proposals meet a condition.</summary>
+    public async Task<List<Proposal>> ReadProposalsAsync(Func<List<Proposal>, bool> fits, string query = "")
+    {
+        // The updates of forecasts pause in proportion to their duration.
+        await Eventually.BeTrueAsync(async () =>
+            await Quiet.DescribeWorkAsync([Service]) is "" && await CountAsync("stale_forecasts") == 0);
+        await Quiet.SettleAsync(Service);
+        var proposals = await ReadAsync<List<Proposal>>($"/v1/reorder-proposals{query}");
+        Assert.True(fits(proposals), $"The proposals are: {string.Join('\n', proposals)}");
+        return proposals;
+    }
 
     /// <summary>Revises the proposals from the current data, as the service does periodically.</summary>
     public Task ReviseAsync() =>

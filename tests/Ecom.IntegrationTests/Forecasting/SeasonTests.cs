@@ -1,5 +1,4 @@
 using Dapper;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -8,14 +7,14 @@ using ProductForecast = Ecom.Client.ProductForecast;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-public sealed class SeasonTests(Backends backends) : IClassFixture<Backends>
+public sealed class SeasonTests
 {
     private const int Gifts = 10;
 
     [Fact]
     public async Task A_gift_shop_is_forecast_through_Christmas_and_January()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
 
         var advent = await ForecastGiftsAsync(shop, new(2026, 11, 24));
 

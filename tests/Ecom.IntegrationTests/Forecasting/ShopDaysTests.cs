@@ -1,16 +1,15 @@
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-public sealed class ShopDaysTests(Backends backends) : IClassFixture<Backends>
+public sealed class ShopDaysTests
 {
     [Fact]
     public async Task Sales_fall_on_the_days_of_the_shop_and_move_when_its_time_zone_is_corrected()
     {
         var file = Path.Combine(Directory.CreateTempSubdirectory("ecom-").FullName, "shop.json");
-        await using var shop = await RunningForecasting.StartAsync(backends, more: ("Shop:Path", file));
+        await using var shop = await RunningForecasting.StartAsync(("Shop:Path", file));
 
         // 21:00 of each Saturday in New York is 02:00 of Sunday in Greenwich.
         for (var week = 0; week < 12; week++)

@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using Dapper;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -9,12 +8,12 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-public sealed class ShopModelTests(Backends backends) : IClassFixture<Backends>
+public sealed class ShopModelTests
 {
     [Fact]
     public async Task A_shop_of_many_products_is_forecast_by_what_they_have_in_common()
     {
-        await using var shop = await StartAsync(backends, store: null, ("Forecasting:BacktestOrigins", "10"));
+        await using var shop = await StartAsync(("Forecasting:BacktestOrigins", "10"));
         await SellAsync(shop, products: 130, days: 420);
 
         // The first run trains a model, which takes minutes on a busy machine.

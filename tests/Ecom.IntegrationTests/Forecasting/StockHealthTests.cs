@@ -1,17 +1,16 @@
 using System.Net;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-public sealed class StockHealthTests(Backends backends) : IClassFixture<Backends>
+public sealed class StockHealthTests
 {
     [Fact]
     public async Task The_worst_stock_is_listed_first_and_the_export_keeps_text_as_text()
     {
-        await using var shop = await StartAsync(backends, more: ("Forecasting:RefreshInterval", "30.00:00:00"));
+        await using var shop = await StartAsync(("Forecasting:RefreshInterval", "30.00:00:00"));
         string[] selling = ["gone", "leaves", "little", "much", "well"];
         foreach (var product in selling)
         {
@@ -64,7 +63,7 @@ public sealed class StockHealthTests(Backends backends) : IClassFixture<Backends
     [Fact]
     public async Task The_export_contains_all_products()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         foreach (var at in Enumerable.Range(0, 60))
         {
             await shop.PublishAsync(shop.Product($"p{at}", stock: 5));

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Forecasting.Sales;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -12,12 +11,12 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests the stock level between two reports from the shop.</summary>
-public sealed class StockTests(Backends backends) : IClassFixture<Backends>
+public sealed class StockTests
 {
     [Fact]
     public async Task Orders_lower_the_stock_until_the_shop_reports_it_again()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await shop.PublishAsync(shop.Product("tea", stock: 20));
         var sent = shop.Clock.Now;
         await shop.PublishAsync(Order("before", "tea", 4, sent.AddHours(-1)));
@@ -66,7 +65,7 @@ public sealed class StockTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task An_order_that_is_written_during_the_recount_is_counted()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         await shop.PublishAsync(shop.Product("tea", stock: 20));
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == 1);
         await using var connection = await shop.Service.Services.GetRequiredService<NpgsqlDataSource>()

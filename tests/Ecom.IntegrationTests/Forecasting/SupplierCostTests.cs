@@ -1,21 +1,20 @@
 using Ecom.Client;
 using Ecom.Contracts;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests the cost of ordering from a supplier.</summary>
-public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backends>
+public sealed class SupplierCostTests
 {
     private const string Assam = "assam";
 
     [Fact]
     public async Task A_product_inherits_the_cost_of_an_order_unless_it_has_terms_of_its_own()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         var planning = new PlanningClient(shop.Service.CreateClient("admin"));
         await SellAsync(shop, "tea");
         var tea = new ProductSupply { Supplier = Assam, UnitCost = 600 };
@@ -43,7 +42,7 @@ public sealed class SupplierCostTests(Backends backends) : IClassFixture<Backend
     [Fact]
     public async Task Due_orders_have_a_value_by_proposal_and_by_supplier()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         var http = shop.Service.CreateClient("admin");
         var planning = new PlanningClient(http);
         var supply = new ProductSupply { Supplier = Assam, CoverDays = 14 };

@@ -3,13 +3,12 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests terms that apply to all products of a supplier.</summary>
-public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class SupplierTests : IAsyncLifetime
 {
     private const string Assam = "/v1/suppliers/Assam%20Ltd";
 
@@ -17,7 +16,7 @@ public sealed class SupplierTests(Backends backends) : IClassFixture<Backends>, 
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

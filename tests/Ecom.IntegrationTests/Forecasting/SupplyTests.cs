@@ -3,14 +3,13 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Forecasting.Runs;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Proposals respect the supplier's terms.</summary>
-public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class SupplyTests : IAsyncLifetime
 {
     private const string Path = "/v1/products/tea/supply";
 
@@ -18,7 +17,7 @@ public sealed class SupplyTests(Backends backends) : IClassFixture<Backends>, IA
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

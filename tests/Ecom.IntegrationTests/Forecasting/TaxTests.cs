@@ -2,19 +2,18 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Shops;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
-public sealed class TaxTests(Backends backends) : IClassFixture<Backends>
+public sealed class TaxTests
 {
     [Fact]
     public async Task Planning_uses_the_default_rate_until_a_domestic_line_states_another()
     {
-        await using var shop = await StartAsync(backends);
+        await using var shop = await StartAsync();
         using var http = shop.Service.CreateClient("admin");
         shop.Service.Services.GetRequiredService<Shop>()
             .Update(new() { Country = "DE", PricesIncludeTax = true, TaxRate = 0.19m });

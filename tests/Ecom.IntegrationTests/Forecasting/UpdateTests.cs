@@ -1,7 +1,6 @@
 using Ecom.Client;
 using Ecom.Forecasting.Demand;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -9,7 +8,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Sales update forecasts between runs. Tea sold one order of four units on each of 56 days.</summary>
-public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class UpdateTests : IAsyncLifetime
 {
     private const string StoredForecasts = "forecast_records join forecast_weeks using (origin, product_id)";
 
@@ -18,7 +17,7 @@ public sealed class UpdateTests(Backends backends) : IClassFixture<Backends>, IA
 
     public async Task InitializeAsync()
     {
-        _shop = await StartAsync(backends, null, ("Forecasting:RefreshInterval", "30.00:00:00"));
+        _shop = await StartAsync(("Forecasting:RefreshInterval", "30.00:00:00"));
         await _shop.SellAsync("tea", days: 56, unitsOn: _ => 4);
         await _shop.ForecastAllAsync();
         _runs = await _shop.CountAsync("forecast_runs");

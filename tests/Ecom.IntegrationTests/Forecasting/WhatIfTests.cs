@@ -5,7 +5,6 @@ using System.Text.Json;
 using Ecom.Client;
 using Ecom.Contracts.Forecasts;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -15,7 +14,7 @@ using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tea sells three a day, at 10 pounds.</summary>
-public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class WhatIfTests : IAsyncLifetime
 {
     private const string Supply = "/v1/products/tea/supply";
     private const string Best = "/v1/products/tea/best-price";
@@ -30,7 +29,7 @@ public sealed class WhatIfTests(Backends backends) : IClassFixture<Backends>, IA
 
     private RunningForecasting Shop => _running!;
 
-    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _running = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 

@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Client;
 using Ecom.Storage.Postgres;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -11,11 +10,11 @@ using Xunit;
 namespace Ecom.IntegrationTests.Forecasting;
 
 /// <summary>Tests the coming year and the service level in shops with three years of sales.</summary>
-public sealed class YearAheadTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class YearAheadTests : IAsyncLifetime
 {
     private RunningForecasting _shop = null!;
 
-    public async Task InitializeAsync() => _shop = await RunningForecasting.StartAsync(backends);
+    public async Task InitializeAsync() => _shop = await RunningForecasting.StartAsync();
 
     public async Task DisposeAsync() => await _shop.DisposeAsync();
 

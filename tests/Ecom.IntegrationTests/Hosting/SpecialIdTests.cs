@@ -16,8 +16,7 @@ using Xunit;
 namespace Ecom.IntegrationTests.Hosting;
 
 /// <summary>Tests ids that contain reserved URL characters, from storage to erasure.</summary>
-public sealed class SpecialIdTests(IngestionFixture ingestion, Backends backends)
-    : IClassFixture<IngestionFixture>, IClassFixture<Backends>
+public sealed class SpecialIdTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>
 {
     [Fact]
     public async Task Each_customer_is_exported_and_erased_alone()
@@ -41,7 +40,7 @@ public sealed class SpecialIdTests(IngestionFixture ingestion, Backends backends
     [Fact]
     public async Task A_product_with_a_comma_can_be_in_the_cart()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(RecommendationHost.Product("tea, 0,5 kg"), RecommendationHost.Product("cup"));
         using var client = host.Service.CreateClient(Scopes.Read);
 
@@ -54,7 +53,7 @@ public sealed class SpecialIdTests(IngestionFixture ingestion, Backends backends
     [Fact]
     public async Task Planners_delete_promotions_and_suppliers_and_open_products()
     {
-        await using var shop = await RunningForecasting.StartAsync(backends);
+        await using var shop = await RunningForecasting.StartAsync();
         using var client = shop.Service.CreateClient(Scopes.Admin);
         foreach (var id in RouteTests.Ids)
         {

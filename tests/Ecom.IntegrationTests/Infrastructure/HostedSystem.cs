@@ -1,6 +1,7 @@
 using Ecom.Analytics;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Verify;
 using Ecom.Console;
 using Ecom.FeatureStore;
 using Ecom.Forecasting;
@@ -12,6 +13,8 @@ using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Ecom.Training;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.DependencyInjection;
+using Xunit;
 
 namespace Ecom.IntegrationTests.Infrastructure;
 
@@ -23,13 +26,17 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
 {
     private readonly Backends _backends = new();
     private readonly Dictionary<string, ServiceHost> _hosts = [];
-    private readonly Dictionary<string, Func<Task<ServiceHost>>> _starts = [];
+    private readonly Dictionary<string, Dictionary<string, string?>> _settings = [];
+    private readonly List<ServiceHost> _replicas = [];
 
     public ServiceHost this[string service] => _hosts[service];
 
     /// <summary>Starts one service, given its name and settings.</summary>
     public static Task<ServiceHost> StartServiceAsync(
-        string name, IReadOnlyDictionary<string, string?> settings, Uri? address = null)
+        string name,
+        IReadOnlyDictionary<string, string?> settings,
+        Uri? address = null,
+        Action<IServiceCollection>? prepare = null)
     {
         return name switch
         {
@@ -46,7 +53,7 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
         };
 
         Task<ServiceHost> Start(Action<WebApplicationBuilder> add, Action<WebApplication> map) =>
-            ServiceHost.StartAsync(add, map, settings, address);
+            ServiceHost.StartAsync((builder => prepare?.Invoke(builder.Services)) + add, map, settings, address);
     }
 
     /// <param name="variables">Further settings of every service, named like environment variables.</param>
@@ -62,20 +69,41 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
             settings.Remove("Telemetry:ConsoleKey");
             settings["StaticWebAssets"] =
                 Path.ChangeExtension(ServicePrograms.BuiltProgram(service), "staticwebassets.runtime.json");
-            _starts[service.Name] = () =>
-                StartServiceAsync(service.Name, settings, ServiceEnvironment.GetAddress(instance, service));
-            _hosts[service.Name] = await _starts[service.Name]();
+
+            // These delays batch the work of a busy shop. A quiet system must have no work left.
+            settings["Ingestion:MatchDelay"] = settings["Analytics:WriteInterval"] = "00:00:00";
+            settings["Profiling:VisitInterval"] = settings["Profiling:BacklogSettleTime"] = "00:00:00";
+            _settings[service.Name] = settings;
+            await StartHostAsync(service.Name);
         }
 
         await Eventually.BeTrueAsync(async () => (await Task.WhenAll(
             _hosts.Keys.Select(name => ServiceProbe.ReadAsync(instance, name, default)))).All(status => status.Ready));
     }
 
+    /// <summary>Starts a further replica of a service, on a port of its own.</summary>
+    public async Task<ServiceHost> AddReplicaAsync(string service)
+    {
+        _replicas.Add(await StartServiceAsync(service, _settings[service]));
+        return _replicas[^1];
+    }
+
+    /// <inheritdoc cref="Quiet.SettleAsync" />
+    public Task SettleAsync() => Quiet.SettleAsync([.. _hosts.Values, .. _replicas]);
+
+    /// <summary>Asserts that <c>./ecom verify --all</c> finds no difference at its first attempt.</summary>
+    public async Task AssertRecountAsync()
+    {
+        var verification = new Verification(instance, TimeProvider.System) { RecheckTimeout = TimeSpan.Zero };
+        var result = await verification.RunAsync(sample: null, _ => { }, default);
+        Assert.True(result is { Compared: > 0, Differences.Count: 0 }, string.Join('\n', result.Differences));
+    }
+
     public async Task RestartAsync(string service, Func<Task>? whileDown = null)
     {
         await StopAsync(service);
         await (whileDown?.Invoke() ?? Task.CompletedTask);
-        _hosts[service] = await _starts[service]();
+        await StartHostAsync(service);
         await Eventually.BeTrueAsync(async () => (await ServiceProbe.ReadAsync(instance, service, default)).Ready);
     }
 
@@ -87,10 +115,14 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
 
     public async ValueTask DisposeAsync()
     {
+        await Task.WhenAll(_replicas.Select(replica => replica.DisposeAsync().AsTask()));
         await StopAsync([.. _hosts.Keys]);
         await _backends.DisposeAsync();
         await EcomSystem.RemoveAsync(instance.Root, default);
     }
+
+    private async Task StartHostAsync(string name) =>
+        _hosts[name] = await StartServiceAsync(name, _settings[name], new Uri(_settings[name]["ASPNETCORE_URLS"]!));
 
     private async Task<ServiceEnvironment> StartServersAsync()
     {

@@ -125,10 +125,9 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     private static (string MessageId, string Name)[] Reported(string outcome, string[] reports) =>
         [.. reports.Select(line => line.Split(' ', 3)).Where(one => one[0] == outcome).Select(one => (one[1], one[2]))];
 
-    // Batches can overtake each other. An update that arrives after its order also logs the order's change.
     private async Task AssertLogHoldsAsync(IEnumerable<(string MessageId, string Name)> sent) => Assert.Equal(
         sent.Select(one => one.MessageId).Order(),
-        (await ReadAsync("select message_id from events where kind <> 'OrderChanged'")).Order());
+        (await ReadAsync("select message_id from events")).Order());
 
     private Task<string[]> ReportsAsync(int lines) =>
         Eventually.ReadAsync(() => Task.FromResult(_reports.ToArray()), reports => reports.Length >= lines);

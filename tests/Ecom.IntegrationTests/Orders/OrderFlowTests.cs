@@ -7,7 +7,6 @@ using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.FeatureStore.Recovery;
 using Ecom.IntegrationTests.Ingestion;
-using Ecom.IntegrationTests.Replicas;
 using Ecom.Messaging;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -46,7 +45,7 @@ public sealed class OrderFlowTests(Backends backends, IngestionFixture ingestion
     [Fact]
     public async Task Services_agree_in_any_order_of_delivery_and_after_a_rebuild()
     {
-        await using var shop = await RunningShop.StartAsync(backends, replicas: 1, ingestion.Service.Address);
+        await using var shop = await RunningShop.StartAsync(backends, ingestion.Service.Address);
         var right = new SampleOrder("right");
         await SendAsync(
             right.Version(null, "aaaaac", "cat"), right.Refund(7, "a"), right.Refund(8, more: new { total = 5 }));
@@ -175,9 +174,8 @@ public sealed class OrderFlowTests(Backends backends, IngestionFixture ingestion
     private static async Task AssertProfileAsync(RunningShop shop, string customer, long spent, long refunded)
     {
         using var client = shop.GetHost("profiling").CreateClient("read");
-        await Eventually.ReadAsync(
-            () => client.GetFromJsonAsync<JsonElement>($"/v1/customers/{customer}/profile"),
-            one => (one.GetProperty("spent").GetInt64(), one.GetProperty("refunded").GetInt64()) == (spent, refunded));
+        var one = await client.GetFromJsonAsync<JsonElement>($"/v1/customers/{customer}/profile");
+        Assert.Equal((spent, refunded), (one.GetProperty("spent").GetInt64(), one.GetProperty("refunded").GetInt64()));
     }
 
     private static void AssertRecount(IEnumerable<(Guid Id, object Message)> messages, string id)

@@ -88,6 +88,8 @@ public sealed class DeskFixture : IAsyncLifetime, IDisposable
         await host!.DisposeAsync();
     }
 
+    public Task SettleAsync() => Quiet.SettleAsync(Hosts.Values);
+
     /// <summary>Sends events, and returns the result of each.</summary>
     public async Task<JsonArray> SendAsync(params object[] batch) =>
         (await PostAsync("/v1/batch", new { batch }))["results"]!.AsArray();

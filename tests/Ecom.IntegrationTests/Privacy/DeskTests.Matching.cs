@@ -90,8 +90,8 @@ public sealed partial class DeskTests
         var zed = new PrivacySubject { Email = "zed@example.org" };
         await AssessAsync("p-zed", "o-zed", zed.Email, "zed");
         await AcceptAsync(new { @event = "Payment Disputed", properties = new { payment_id = "p-zed" } });
-        await Eventually.ReadAsync(
-            () => desk.PostAsync("/v1/privacy/erasures/preview", zed), preview => preview["legalHold"] is not null);
+        await desk.SettleAsync();
+        Assert.NotNull((await desk.PostAsync("/v1/privacy/erasures/preview", zed))["legalHold"]);
         await desk.CompleteAsync(desk.Client.EraseAsync(zed));
 
         Assert.Matches("legal hold", (await FailAsync(404, desk.Client.ExportAsync(zed))).Message);

@@ -84,7 +84,8 @@ public sealed partial class DeskTests
             @event = "Order Completed", userId, anonymousId = browser, context,
             properties = new { order_id = browser, email, products = new[] { new { product_id = "cup", price = 3 } } },
         });
-        await Eventually.ReadAsync(() => CountAsync("profiling", $"orders where customer_id = '{id}'"), n => n == 2);
+        await desk.SettleAsync();
+        Assert.Equal(2, await CountAsync("profiling", $"orders where customer_id = '{id}'"));
         await AcceptAsync(new { @event = "Order Updated", userId, anonymousId = browser, context });
         await AcceptAsync(new
         {
@@ -122,7 +123,8 @@ public sealed partial class DeskTests
 
         Assert.Equal(0, await CountAsync("ingestion", "message_keys where message_id !~ '^#'"));
         AssertAll(await desk.SendAsync(repeat), "status", "duplicate");
-        await Eventually.ReadAsync(() => CountAsync("profiling", "orders where customer_id = 'old'"), n => n == 1);
+        await desk.SettleAsync();
+        Assert.Equal(1, await CountAsync("profiling", "orders where customer_id = 'old'"));
     }
 
     [Fact]

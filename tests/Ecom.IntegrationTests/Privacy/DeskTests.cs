@@ -89,7 +89,8 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
         using var assessed = await fraud.PostAsJsonAsync(
             "/v1/assess", new { paymentId = $"p-{id}", customerId = id, amount = 1250, currency = "GBP" });
         var decisions = $"decisions where customer_id = '{id}'";
-        await Eventually.BeTrueAsync(async () => await CountAsync("fraud", decisions) == 1);
+        await desk.SettleAsync();
+        Assert.Equal(1, await CountAsync("fraud", decisions));
 
         var erasure = await desk.PostAsync($"/v1/customers/{id}/erase", new { });
 
@@ -143,8 +144,8 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
         var properties = new { payment_id = "p-una", reason = "fraudulent" };
         await AcceptAsync(new { type = "track", @event = "Payment Disputed", properties });
         var una = new PrivacySubject { Email = "una@example.org" };
-        await Eventually.ReadAsync(
-            () => desk.PostAsync("/v1/privacy/erasures/preview", una), preview => preview["legalHold"] is not null);
+        await desk.SettleAsync();
+        Assert.NotNull((await desk.PostAsync("/v1/privacy/erasures/preview", una))["legalHold"]);
         Assert.DoesNotMatch("p-vic", $"{await desk.Client.ExportAsync(una)}");
 
         var erasure = await desk.CompleteAsync(desk.Client.EraseAsync(una));

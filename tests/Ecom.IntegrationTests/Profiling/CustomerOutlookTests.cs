@@ -129,7 +129,7 @@ public sealed class CustomerOutlookTests : ProfilingFixture
     {
         foreach (var (customer, segment) in expected)
         {
-            await ReadProfileAsync(customer, profile => profile.Segment == segment);
+            await WaitForProfileAsync(customer, profile => profile.Segment == segment);
         }
 
         await SettleAsync();

@@ -28,8 +28,8 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
         using var client = Service.CreateClient("read");
         Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/v1/reports/movements")).StatusCode);
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
-        await ReadProfileAsync("cara", profile => profile.Segment == "Champions");
-        await ReadProfileAsync("dan", profile => profile.Segment == "Loyal");
+        await WaitForProfileAsync("cara", profile => profile.Segment == "Champions");
+        await WaitForProfileAsync("dan", profile => profile.Segment == "Loyal");
         await SettleAsync();
 
         var moves = await client.GetFromJsonAsync<List<Move>>("/v1/reports/movements?days=30&periods=2") ?? [];
@@ -98,8 +98,8 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
         }
 
         await PublishAsync(Order("own", "bob", Now.AddDays(-7), pounds: 10));
-        await ReadProfileAsync("ann", profile => profile is { Orders: 1, Refunded: 10_000 });
-        await ReadProfileAsync("bob", profile => profile is { Orders: 1, Refunded: 0 });
+        await WaitForProfileAsync("ann", profile => profile is { Orders: 1, Refunded: 10_000 });
+        await WaitForProfileAsync("bob", profile => profile is { Orders: 1, Refunded: 0 });
         await SettleAsync();
 
         Assert.Equal(["Brest 2 2 2 61000"], await ReadAsync("city"));

@@ -24,7 +24,7 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
         for (var customer = 0; customer < Customers; customer++)
         {
             var (standing, pounds) = (ActiveOrders(customer), 5 * (customer + 1));
-            await ReadProfileAsync($"c{customer}", p =>
+            await WaitForProfileAsync($"c{customer}", p =>
                 (p.Orders, p.Spent, p.Refunded) == (standing, standing * pounds * 100, 300)
                 && (p.Views, p.Carts, p.Country, p.RecencyDays) == (2, 1, "GB", 3 - standing)
                 && p.Segment == (standing * pounds < 95 ? "Loyal" : "Champions"));

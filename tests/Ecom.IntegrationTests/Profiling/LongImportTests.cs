@@ -36,8 +36,8 @@ public sealed class LongImportTests(Backends backends) : ProfilingFixture(backen
             await Eventually.BeTrueAsync(() => IsBuiltAsync(redis, customer));
         }
 
-        await ReadProfileAsync("both", p => p.Orders == 2);
-        await ReadProfileAsync("old", p => p is { Orders: 1, Views: 2 });
+        await WaitForProfileAsync("both", p => p.Orders == 2);
+        await WaitForProfileAsync("old", p => p is { Orders: 1, Views: 2 });
         await JobCycle.RunAsync<ProfileJob>(Service);
         Assert.False(await IsBuiltAsync(redis, "old"));
     }

@@ -15,8 +15,6 @@ public sealed class MatchedProductTests(Backends backends) : EventConditionFixtu
 {
     private const int Day = 24 * 60;
 
-    private readonly Backends _backends = backends;
-
     private CustomerClient Api => new(Service.CreateClient("admin"));
 
     [Fact]
@@ -90,7 +88,7 @@ public sealed class MatchedProductTests(Backends backends) : EventConditionFixtu
                select Buy(age.Key, "tea", age.Value + (30 * months), units: months == 0 ? 3 : 1),
             Buy("bob", "mug-l", 1), Buy("bob", "mug-l", 21), Buy("bob", "mug-l", 41),
         ];
-        await using var recommendation = await RecommendationHost.StartAsync(_backends);
+        await using var recommendation = await RecommendationHost.StartAsync();
         await recommendation.SendCatalogueAsync(
             RecommendationHost.Product("tea", stock: 99), RecommendationHost.Product("mug-l"));
         await Task.WhenAll(orders.Select(recommendation.PublishAsync));

@@ -64,9 +64,9 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
         Assert.False(await HasProductsAsync(client, "ann"));
     }
 
-    protected override async Task<string> StartRecommendationAsync(Backends backends)
+    protected override async Task<string> StartRecommendationAsync()
     {
-        _recommendation = await RecommendationHost.StartAsync(backends);
+        _recommendation = await RecommendationHost.StartAsync();
         return _recommendation.Service.Address.ToString();
     }
 

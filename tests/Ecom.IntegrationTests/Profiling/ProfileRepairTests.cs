@@ -61,7 +61,7 @@ public sealed class ProfileRepairTests(Backends backends) : ProfilingFixture(bac
         Assert.Equal(
             isRestored ? [] : ["quiet"],
             _customers.Where(customer => redis.GetDatabase().StringGet(GetKey(customer)) == Stale));
-        await ReadProfileAsync("buyer", profile => profile.Orders == 2);
+        await WaitForProfileAsync("buyer", profile => profile.Orders == 2);
     }
 
     protected override async Task<string> StartRedisAsync(Backends backends)

@@ -23,7 +23,7 @@ public sealed class ProfileTests(Backends backends) : ProfilingFixture(backends)
         var profile = await ReadProfileAsync("ann", p => p is { Orders: 2, Refunded: 300, Views: 2, Country: "GB" });
 
         Assert.Equal((3_000L, 1L, (string?)null), (profile.Spent, profile.Carts, profile.Segment));
-        await ReadProfileAsync("ann", p => p.RecencyDays == 3);
+        await WaitForProfileAsync("ann", p => p.RecencyDays == 3);
         await using var redis = await ConnectionMultiplexer.ConnectAsync(Redis);
         await Eventually.BeTrueAsync(() => redis.GetDatabase().KeyExistsAsync("profiling:profile:{ann}"));
     }
@@ -69,12 +69,12 @@ public sealed class ProfileTests(Backends backends) : ProfilingFixture(backends)
     public async Task Recency_grows_while_a_customer_is_inactive()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-30), backfill: true));
-        await ReadProfileAsync("ann", p => p.RecencyDays == 0);
+        await WaitForProfileAsync("ann", p => p.RecencyDays == 0);
         await Eventually.BeTrueAsync(async () => await CountAsync("audience_clock where aged_on is not null") == 1);
         await SettleAsync();
         await PublishAsync(Order("o2", "bob", Now, backfill: true));
 
-        await ReadProfileAsync("ann", p => p.RecencyDays == 30);
+        await WaitForProfileAsync("ann", p => p.RecencyDays == 30);
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class ProfileTests(Backends backends) : ProfilingFixture(backends)
         await using var redis = await ConnectionMultiplexer.ConnectAsync(Redis);
         await redis.GetDatabase().KeyDeleteAsync("profiling:profile:{ann}");
 
-        await ReadProfileAsync("ann", p => p is { Orders: 1, Spent: 1_000 });
+        await WaitForProfileAsync("ann", p => p is { Orders: 1, Spent: 1_000 });
         await Eventually.BeTrueAsync(() => redis.GetDatabase().KeyExistsAsync("profiling:profile:{ann}"));
     }
 
@@ -125,7 +125,7 @@ public sealed class ProfileTests(Backends backends) : ProfilingFixture(backends)
             await PublishAsync(visit, id);
         }
 
-        var first = await ReadProfileAsync("ann", p => p is { Orders: 30, Views: 2 });
-        Assert.Equal(first, await ReadProfileAsync("ann", p => p is { Orders: 30, Views: 2 }, second));
+        var first = await WaitForProfileAsync("ann", p => p is { Orders: 30, Views: 2 });
+        Assert.Equal(first, await WaitForProfileAsync("ann", p => p is { Orders: 30, Views: 2 }, second));
     }
 }

@@ -6,7 +6,8 @@ using Ecom.Algorithms.Segmentation;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Profiles;
-using Ecom.Profiling;
+using Ecom.IntegrationTests.Infrastructure;
+using Ecom.IntegrationTests.Lending;
 using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -26,19 +27,18 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     private readonly ConsumedMessages _messages = new();
     private readonly Sentinel _sentinel = new();
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-profiling-").FullName;
-    private Dictionary<string, string?> _configuration = [];
     private WebApplication? _training;
-    private PooledVirtualHost? _broker;
-    private ServiceHost? _service;
+    private LentHost _host = null!;
+    private ConnectHandle _observer = null!;
     private IBusControl? _listener;
 
     protected static DateTimeOffset Now { get; } = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
-    protected ServiceHost Service => _service!;
+    protected ServiceHost Service => _host.Service;
 
-    protected string Database => _configuration["ConnectionStrings:Postgres"]!;
+    protected string Database => _host.Settings["ConnectionStrings:Postgres"]!;
 
-    protected string Redis => _configuration["ConnectionStrings:Redis"]!;
+    protected string Redis => _host.Settings["ConnectionStrings:Redis"]!;
 
     /// <summary>Gets the time without imported events after which an import counts as finished.</summary>
     protected virtual string ImportPause => "00:00:01";
@@ -64,15 +64,12 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         var hasIngestion = MapIngestion(_training);
         await _training.StartAsync();
 
-        _broker = await backends.BorrowVirtualHostAsync("profiling");
-        var broker = _broker.Address;
-        _configuration = new Dictionary<string, string?>
+        var settings = new Dictionary<string, string?>
         {
             ["ConnectionStrings:Postgres"] = await CreateDatabaseAsync(backends),
             ["ConnectionStrings:Redis"] = await StartRedisAsync(backends),
-            ["ConnectionStrings:RabbitMq"] = broker.ToString(),
             ["Services:Training"] = _training.Urls.First(),
-            ["Services:Recommendation"] = await StartRecommendationAsync(backends),
+            ["Services:Recommendation"] = await StartRecommendationAsync(),
             ["Services:Ingestion"] = hasIngestion ? _training.Urls.First() : null,
             ["Storage:Path"] = _storage,
             ["Profiling:AgingInterval"] = "00:00:01",
@@ -82,13 +79,16 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             ["Profiling:Webhooks:AllowLoopback"] = "true",
             ["Profiling:MinimumConfidence"] = "0.5",
         };
-        await ConfigureAsync(backends, _configuration);
-        _service = await StartServiceAsync();
+        await ConfigureAsync(backends, settings);
+        _host = await LentHost.BorrowAsync(
+            "profiling", Clock, settings.Where(one => !string.IsNullOrEmpty(one.Value)).ToDictionary());
+        _observer = Observe(Service);
         _listener = Bus.Factory.CreateUsingRabbitMq(bus =>
         {
-            bus.Host(broker);
-            bus.ReceiveEndpoint("ear", queue =>
+            bus.Host(new Uri(_host.Settings["ConnectionStrings:RabbitMq"]!));
+            bus.ReceiveEndpoint($"ear-{Guid.NewGuid():N}", queue =>
             {
+                (queue.Durable, queue.AutoDelete) = (false, true);
                 _sentinel.AddTo(queue);
                 queue.Handler<CustomerProfileChanged>(context => Record(context.Message));
                 queue.Handler<CustomerEnteredSegment>(context => Record(context.Message));
@@ -108,9 +108,9 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     public virtual async Task DisposeAsync()
     {
         await _listener!.StopAsync();
-        await _service!.DisposeAsync();
+        _observer.Disconnect();
+        await _host.ReturnAsync();
         await _training!.DisposeAsync();
-        _broker!.Dispose();
         Directory.Delete(_storage, recursive: true);
     }
 
@@ -118,40 +118,30 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     protected virtual Task ConfigureAsync(Backends backends, Dictionary<string, string?> settings) =>
         Task.CompletedTask;
 
-    /// <summary>Connection string of the database.</summary>
-    protected virtual async Task<string> CreateDatabaseAsync(Backends backends) =>
-        (await backends.CreateDatabaseAsync("profiling")).ConnectionString;
+    /// <summary>Connection string of a database of the test's own; by default there is none.</summary>
+    protected virtual Task<string> CreateDatabaseAsync(Backends backends) => Task.FromResult("");
 
     /// <summary>Adds ingestion's routes to the stand-in server, and returns whether there are any.</summary>
     protected virtual bool MapIngestion(WebApplication server) => false;
 
-    /// <summary>Connection string of Redis.</summary>
-    protected virtual Task<string> StartRedisAsync(Backends backends) => backends.CreateRedisDatabaseAsync();
+    /// <summary>Connection string of a Redis of the test's own; by default there is none.</summary>
+    protected virtual Task<string> StartRedisAsync(Backends backends) => Task.FromResult("");
 
     /// <summary>Address of the recommendation service; by default there is none.</summary>
-    protected virtual Task<string> StartRecommendationAsync(Backends backends) =>
-        Task.FromResult(AbsentService.Address);
+    protected virtual Task<string> StartRecommendationAsync() => Task.FromResult(AbsentService.Address);
 
     protected async Task<ServiceHost> StartServiceAsync()
     {
-        var service = await ServiceHost.StartAsync(
-            app =>
-            {
-                app.Services.AddSingleton(Clock);
-                app.AddProfiling();
-            },
-            app => app.MapProfiling(),
-            _configuration);
-        service.Services.GetRequiredService<IBusControl>().ConnectConsumeObserver(_messages);
+        var service = await _host.StartReplicaAsync();
+        Observe(service);
         return service;
     }
 
     /// <summary>Stops the service, runs an action and starts the service again.</summary>
     protected async Task RestartServiceAsync(Action meanwhile)
     {
-        await _service!.DisposeAsync();
-        meanwhile();
-        _service = await StartServiceAsync();
+        await _host.RestartAsync(meanwhile);
+        Observe(Service);
     }
 
     protected Task PublishAsync<T>(T message)
@@ -230,7 +220,18 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         return PublishAsync(promoted);
     }
 
-    protected Task<Profile> ReadProfileAsync(
+    /// <summary>Waits until the service is quiet, and asserts that a profile meets a condition.</summary>
+    protected async Task<Profile> ReadProfileAsync(string customer, Func<Profile, bool> fits)
+    {
+        await SettleAsync();
+        await Quiet.SettleAsync(Service);
+        var profile = await WaitForProfileAsync(customer, _ => true);
+        Assert.True(fits(profile), $"{profile}");
+        return profile;
+    }
+
+    /// <summary>Polls a profile, for work that waits for the clock, an import or a server.</summary>
+    protected Task<Profile> WaitForProfileAsync(
         string customer, Func<Profile, bool> fits, ServiceHost? replica = null) =>
         Eventually.ReadAsync(
             async () =>
@@ -261,6 +262,9 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
         PromotedBy = "test",
         PromotedAt = Now.AddMinutes(version),
     };
+
+    private ConnectHandle Observe(ServiceHost service) =>
+        service.Services.GetRequiredService<IBus>().ConnectConsumeObserver(_messages);
 
     private Task RecordMove(object message)
     {

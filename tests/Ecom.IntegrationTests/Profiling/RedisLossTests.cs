@@ -23,7 +23,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-9), pounds: 20));
         await PublishAsync(Visit("bob", Now));
-        await ReadProfileAsync("ann", p => p is { Orders: 1, Spent: 2_000 });
+        await WaitForProfileAsync("ann", p => p is { Orders: 1, Spent: 2_000 });
         await Eventually.BeTrueAsync(async () => await WaitingAsync() == 0);
 
         using var client = Service.CreateClient("read");
@@ -107,7 +107,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         // An in-flight batch may write bob before the restart is detected.
         await Eventually.BeTrueAsync(async () =>
             await back.GetDatabase().KeyExistsAsync(["profiling:profile:{ann}", "profiling:prediction:{cy}"]) == 0);
-        await ReadProfileAsync("ann", p => p.Orders == -1);
+        await WaitForProfileAsync("ann", p => p.Orders == -1);
     }
 
     [Theory]
@@ -160,7 +160,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
 
         await _own.EvictAsync("allkeys-lru");
 
-        await ReadProfileAsync("ann", p => p.Orders == 1);
+        await WaitForProfileAsync("ann", p => p.Orders == 1);
         await Eventually.ReadAsync(
             Service.Services.GetRequiredService<RedisEpoch>().ReadPrimariesAsync, reading => reading.IsShortOfMemory);
         await _own.ExecuteAsync("CONFIG", "SET", "maxmemory", "0");
@@ -171,7 +171,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
     public async Task All_profiles_can_be_rebuilt_on_request()
     {
         await PublishAsync(Order("o1", "ann", Now.AddDays(-9), pounds: 20));
-        await ReadProfileAsync("ann", p => p is { Orders: 1 });
+        await WaitForProfileAsync("ann", p => p is { Orders: 1 });
         await using var redis = await ConnectionMultiplexer.ConnectAsync(_own.Configuration);
         await redis.GetDatabase().StringSetAsync(
             "profiling:profile:{ann}", """{"customerId":"ann","orders":0,"predictions":null}""");
@@ -179,7 +179,7 @@ public sealed class RedisLossTests(Backends backends) : ProfilingFixture(backend
         using var begun = await Service.CreateClient("ops").PostAsync("/v1/profile-refresh", null);
 
         begun.EnsureSuccessStatusCode();
-        await ReadProfileAsync("ann", p => p is { Orders: 1, Spent: 2_000 });
+        await WaitForProfileAsync("ann", p => p is { Orders: 1, Spent: 2_000 });
         await Eventually.BeTrueAsync(async () => await WaitingAsync() == 0);
     }
 

@@ -31,7 +31,7 @@ public sealed class RefreshTests(Backends backends) : ProfilingFixture(backends)
         Assert.False(refresh.IsOver);
         await refresh.EndAsync();
 
-        await ReadProfileAsync("ann", p => p is { Orders: 1, Refunded: 300, Views: 2, Country: "GB" });
+        await WaitForProfileAsync("ann", p => p is { Orders: 1, Refunded: 300, Views: 2, Country: "GB" });
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public sealed class RefreshTests(Backends backends) : ProfilingFixture(backends)
         Assert.False(refresh.IsOver);
         await refresh.EndAsync();
 
-        await ReadProfileAsync("ann", p => p.Orders == -1);
+        await WaitForProfileAsync("ann", p => p.Orders == -1);
         await DrainAsync();
         await using var redis = await ConnectionMultiplexer.ConnectAsync(Redis);
         Assert.False(await redis.GetDatabase().KeyExistsAsync("profiling:profile:{ann}"));

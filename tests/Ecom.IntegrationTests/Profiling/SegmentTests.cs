@@ -164,10 +164,10 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
 
         await PromoteAsync(1, newDays: 30, ("New", 2_000), ("Hibernating", 1_000));
 
-        await ReadProfileAsync("ann", p => p.Segment == "Hibernating");
+        await WaitForProfileAsync("ann", p => p.Segment == "Hibernating");
         await ReadProfileAsync("bob", p => p.Segment == "New");
         await PublishAsync(Order("o4", "cat", Now.AddDays(1)));
-        await ReadProfileAsync("bob", p => p.Segment == "Hibernating");
+        await WaitForProfileAsync("bob", p => p.Segment == "Hibernating");
     }
 
     [Fact]

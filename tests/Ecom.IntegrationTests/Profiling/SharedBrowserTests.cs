@@ -43,7 +43,7 @@ public sealed class SharedBrowserTests(Backends backends) : ProfilingFixture(bac
             Identified("ann", null, _start.AddMinutes(2), "tablet"),
             Identified("dee", null, _start.AddDays(3), "phone"));
 
-        await ReadProfileAsync("ann", p => p is { Spent: 30_000, Views: 5 });
+        await WaitForProfileAsync("ann", p => p is { Spent: 30_000, Views: 5 });
         Assert.Equal((0, 0, 2, _start.AddDays(3).AddMinutes(50)), await ReadAsync("bob"));
         Assert.Equal((0, 0, 9, _start), await ReadAsync("cy"));
         Assert.Equal((0, 0, 0, null), await ReadAsync("dee"));
@@ -91,7 +91,7 @@ public sealed class SharedBrowserTests(Backends backends) : ProfilingFixture(bac
 
     private async Task<(long Spent, long Refunded, long Views, DateTimeOffset? LastSeenAt)> ReadAsync(string customer)
     {
-        var profile = await ReadProfileAsync(customer, _ => true);
+        var profile = await WaitForProfileAsync(customer, _ => true);
         return (profile.Spent, profile.Refunded, profile.Views, profile.LastSeenAt);
     }
 

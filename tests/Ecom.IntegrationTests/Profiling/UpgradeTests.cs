@@ -14,9 +14,9 @@ public sealed class UpgradeTests(Backends backends) : ProfilingFixture(backends)
     [Fact]
     public async Task Stored_customers_keep_their_history_and_segment()
     {
-        await ReadProfileAsync("ann", p => p is { Orders: 1, Spent: 1_000, Refunded: 300, Views: 7, Carts: 2 });
-        await ReadProfileAsync("ann", p => p is { Country: "GB", Segment: "Loyal", SegmentVersion: 4 });
-        await ReadProfileAsync("bob", p => p is { Orders: 0, Views: 1 });
+        await WaitForProfileAsync("ann", p => p is { Orders: 1, Spent: 1_000, Refunded: 300, Views: 7, Carts: 2 });
+        await WaitForProfileAsync("ann", p => p is { Country: "GB", Segment: "Loyal", SegmentVersion: 4 });
+        await WaitForProfileAsync("bob", p => p is { Orders: 0, Views: 1 });
         await Eventually.BeTrueAsync(async () => await CountAsync("changed_customers") == 0);
         Assert.Empty(Published);
     }

@@ -1,6 +1,5 @@
 using Ecom.Contracts.Orders;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
@@ -9,14 +8,14 @@ namespace Ecom.IntegrationTests.Recommendation;
 /// <summary>
 /// A product is recommended only during its availability period, without any event at its start or end.
 /// </summary>
-public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backends>
+public sealed class AvailabilityTests
 {
     [Fact]
     public async Task A_product_is_shown_only_while_it_is_available()
     {
         var day = new DateTimeOffset(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
         var clock = new SetClock(day);
-        await using var host = await RecommendationHost.StartAsync(backends, clock);
+        await using var host = await RecommendationHost.StartAsync(clock);
         foreach (var product in new[]
         {
             Product("always"),
@@ -51,7 +50,7 @@ public sealed class AvailabilityTests(Backends backends) : IClassFixture<Backend
     public async Task A_sold_out_product_is_hidden_until_the_order_is_cancelled()
     {
         var day = new DateTimeOffset(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
-        await using var host = await RecommendationHost.StartAsync(backends, new SetClock(day));
+        await using var host = await RecommendationHost.StartAsync(new SetClock(day));
         await host.PublishAsync(Product("many"));
         await host.PublishAsync(Product("few", stock: 2) with { ChangedAt = day });
         await ShowsAsync("few", "many");

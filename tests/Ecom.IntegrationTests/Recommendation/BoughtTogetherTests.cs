@@ -1,7 +1,6 @@
 using Ecom.Client;
 using Ecom.Contracts.Orders;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Npgsql;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
@@ -9,7 +8,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Basket counts produce lists that give the counts as reasons.</summary>
-public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backends>
+public sealed class BoughtTogetherTests
 {
     [Theory]
     [InlineData("also-bought", "a", "")]
@@ -61,7 +60,7 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
     public async Task Huge_baskets_yield_no_pairs_and_the_next_list_fills_in()
     {
         await using var host = await RecommendationHost.StartAsync(
-            backends, null, ("Recommendation:TogetherInterval", "00:00:01"));
+            null, ("Recommendation:TogetherInterval", "00:00:01"));
         await host.SendCatalogueAsync(Product("a"), Product("b"), Product("c"));
         await using var connection = await host.ConnectAsync();
         (string, long)[] many = [.. Enumerable.Range(0, 199).Select(number => ($"p{number}", 1L)), ("a", 1)];
@@ -106,8 +105,7 @@ public sealed class BoughtTogetherTests(Backends backends) : IClassFixture<Backe
 
     private async Task<RecommendationHost> StartAsync()
     {
-        var host = await RecommendationHost.StartAsync(
-            backends, null, ("Recommendation:TogetherInterval", "00:00:01"));
+        var host = await RecommendationHost.StartAsync(null, ("Recommendation:TogetherInterval", "00:00:01"));
         await host.SendCatalogueAsync(
             Product("a") with { Name = "Product \"a\"" }, Product("b"), Product("c"), Product("d"));
         var now = DateTimeOffset.UtcNow;

@@ -2,19 +2,18 @@ using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Visitors;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class BrowserLinkTests(Backends backends) : IClassFixture<Backends>
+public sealed class BrowserLinkTests
 {
     [Fact]
     public async Task A_sign_in_reads_the_rows_of_its_browser_and_not_those_of_all_visitors()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await using var connection = await host.Service.Services.GetRequiredService<NpgsqlDataSource>()
             .OpenConnectionAsync();
         await connection.ExecuteAsync("""
@@ -32,7 +31,7 @@ public sealed class BrowserLinkTests(Backends backends) : IClassFixture<Backends
     [Fact]
     public async Task A_browser_and_what_it_saw_belong_to_the_newest_sign_in_whatever_the_order_of_arrival()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await using var connection = await host.ConnectAsync();
         (string Customer, int Minute, string Owner)[] arrivals =
         [

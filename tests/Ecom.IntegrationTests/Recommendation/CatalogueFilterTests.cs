@@ -1,21 +1,20 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Contracts.Behaviour;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Events and models may contain product ids that the catalogue does not have.</summary>
-public sealed class CatalogueFilterTests(Backends backends) : IClassFixture<Backends>
+public sealed class CatalogueFilterTests
 {
     private const string Home = "placement=home&anonymousId=ann";
 
     [Fact]
     public async Task Once_there_is_a_catalogue_items_and_reasons_name_only_its_products()
     {
-        await using var host = await StartAsync(backends, null, ("Recommendation:TogetherInterval", "00:00:01"));
+        await using var host = await StartAsync(null, ("Recommendation:TogetherInterval", "00:00:01"));
         var at = ModelServer.PromotedAt;
         await host.PublishAsync(new InteractionsRecorded
         {

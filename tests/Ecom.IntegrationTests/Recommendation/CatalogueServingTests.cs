@@ -6,7 +6,6 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Recommendation.Products;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
@@ -127,16 +126,13 @@ public sealed class CatalogueServingTests(CatalogueServingTests.Shop shop) : ICl
 
     public sealed class Shop : IAsyncLifetime
     {
-        private readonly Backends _backends = new();
-
         internal RecommendationHost Host { get; private set; } = null!;
 
         internal HttpClient Page { get; private set; } = null!;
 
         public async Task InitializeAsync()
         {
-            await _backends.InitializeAsync();
-            Host = await StartAsync(_backends);
+            Host = await StartAsync();
             Page = Host.Service.CreateClient("collect");
             ProductChanged[] products =
             [
@@ -164,7 +160,6 @@ public sealed class CatalogueServingTests(CatalogueServingTests.Shop shop) : ICl
         public async Task DisposeAsync()
         {
             await Host.DisposeAsync();
-            await _backends.DisposeAsync();
         }
 
         private static ProductChanged Variant(string group, string size, long price)

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Ecom.Client;
 using Ecom.Contracts.Catalogue;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
@@ -11,7 +10,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Tests the typed client against the running service: parameters, errors and outages.</summary>
-public sealed class ClientContractTests(Backends backends) : IClassFixture<Backends>
+public sealed class ClientContractTests
 {
     private static readonly RecommendationQuestion _everything = new()
     {
@@ -173,7 +172,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
     [Fact]
     public async Task The_service_documents_every_parameter_that_the_client_sends()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         using var document = JsonDocument.Parse(await host.Read.GetStringAsync("/openapi/v1.json"));
         foreach (var path in new[] { _everything.ToPath(), _everything.ToExplainPath("p5") })
         {
@@ -196,7 +195,7 @@ public sealed class ClientContractTests(Backends backends) : IClassFixture<Backe
 
     private async Task<RecommendationHost> StartWithProductsAsync()
     {
-        var host = await RecommendationHost.StartAsync(backends);
+        var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(
             Red("p1", "Acme", "Home", 5),
             Red("p 2", "Acme", "Home", 5),

@@ -3,13 +3,12 @@ using System.Text.Json.Nodes;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Recommendation.Cards;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class ClothesShopTests(Backends backends) : IClassFixture<Backends>
+public sealed class ClothesShopTests
 {
     [Theory]
     [InlineData("Hemd, lang, blau, M", ", blue, M", "Hemd, lang")]
@@ -24,7 +23,7 @@ public sealed class ClothesShopTests(Backends backends) : IClassFixture<Backends
     [Fact]
     public async Task Lists_agree_with_their_language_their_reasons_and_their_titles()
     {
-        await using var host = await StartAsync(backends, null, ("Recommendation:TogetherInterval", "00:00:01"));
+        await using var host = await StartAsync(null, ("Recommendation:TogetherInterval", "00:00:01"));
         var now = TimeProvider.System.GetUtcNow();
         await host.SendCatalogueAsync(
             Dress("black", "schwarz"), Dress("red", "rot"), Product("belt"), Product("hat"), Product("cup"));

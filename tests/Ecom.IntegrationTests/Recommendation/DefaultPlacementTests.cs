@@ -9,14 +9,13 @@ using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Replay;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Tests what the built-in placements learn from a shop, and that the replay serves the same lists.</summary>
-public sealed class DefaultPlacementTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class DefaultPlacementTests : IAsyncLifetime
 {
     private const int FirstCustomer = 100;
     private const int Purchase = 1;
@@ -25,7 +24,7 @@ public sealed class DefaultPlacementTests(Backends backends) : IClassFixture<Bac
 
     private RecommendationHost _host = null!;
 
-    public async Task InitializeAsync() => _host = await RecommendationHost.StartAsync(backends, new SetClock(_now));
+    public async Task InitializeAsync() => _host = await RecommendationHost.StartAsync(new SetClock(_now));
 
     public async Task DisposeAsync() => await _host.DisposeAsync();
 

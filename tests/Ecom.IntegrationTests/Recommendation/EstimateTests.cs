@@ -6,13 +6,12 @@ using Ecom.Contracts.Recommendations;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Responses;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
+public sealed class EstimateTests
 {
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
@@ -75,8 +74,7 @@ public sealed class EstimateTests(Backends backends) : IClassFixture<Backends>
 
     private async Task<RecommendationHost> StartAsync()
     {
-        var shop = await RecommendationHost.StartAsync(
-            backends, new SetClock(_now), ("Recommendation:SamplesPerSecond", "0"));
+        var shop = await RecommendationHost.StartAsync(new SetClock(_now), ("Recommendation:SamplesPerSecond", "0"));
         await shop.SendCatalogueAsync(RecommendationHost.Product("p"), RecommendationHost.Product("t"));
         return shop;
     }

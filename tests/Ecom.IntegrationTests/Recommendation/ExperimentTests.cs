@@ -5,12 +5,11 @@ using Dapper;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
+public sealed class ExperimentTests
 {
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
@@ -246,7 +245,7 @@ public sealed class ExperimentTests(Backends backends) : IClassFixture<Backends>
 
     private async Task<RecommendationHost> StartAsync(SetClock clock)
     {
-        var shop = await RecommendationHost.StartAsync(backends, clock);
+        var shop = await RecommendationHost.StartAsync(clock);
         await shop.SendCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
         return shop;
     }

@@ -2,14 +2,13 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Tests the explanation of a product's rank. Most of it needs no model.</summary>
-public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends>
+public sealed class ExplanationTests
 {
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
@@ -95,7 +94,7 @@ public sealed class ExplanationTests(Backends backends) : IClassFixture<Backends
 
     private async Task<RecommendationHost> StartAsync()
     {
-        var shop = await RecommendationHost.StartAsync(backends, new SetClock(_now));
+        var shop = await RecommendationHost.StartAsync(new SetClock(_now));
         await shop.SendCatalogueAsync(
             Product("a", "Acme"), Product("b", "Acme"), Product("c", "Bold"), Product("d", "Bold"));
         await shop.QueryAsync(

@@ -44,7 +44,6 @@ public sealed class FashionFixture : IAsyncLifetime
         var training = Training.TrainAsync("blend", new { searchSeconds = 1 });
 
         Host = await RecommendationHost.StartAsync(
-            _backends,
             new SetClock(Shop.LiveFrom),
             ("Services:Training", $"{Training.Service.Address}"),
             ("Recommendation:TogetherInterval", "00:00:01"));

@@ -1,19 +1,18 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Mistakes in a request are reported, not silently ignored.</summary>
-public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends>
+public sealed class IgnoredPartTests
 {
     [Fact]
     public async Task Ignored_parameters_are_reported_and_a_strict_request_rejects_unknown_ones()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(
             Product("a", brand: "Acme", category: "Home / Lights", price: 5),
             Product("b", brand: "Bolt"),
@@ -41,7 +40,7 @@ public sealed class IgnoredPartTests(Backends backends) : IClassFixture<Backends
             ("/v1/recommendations/explain?strict=true&productId=a&", "placement, customerId"),
             ("/v1/products/a/similar?strict=true&", "Known are count, strict, preview, writeKey."),
         ];
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(Product("a", brand: "Acme"));
         var longName = new string('x', 150);
 

@@ -7,7 +7,6 @@ using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using StackExchange.Redis;
 using Xunit;
@@ -16,7 +15,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>An imported history updates the state without triggering work for each event.</summary>
-public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
+public sealed class ImportTests
 {
     private static readonly string[][] _baskets = [["a", "b", "c"], ["a", "b"], ["c", "d"], ["d", "e"], ["e", "f"]];
 
@@ -101,8 +100,7 @@ public sealed class ImportTests(Backends backends) : IClassFixture<Backends>
 
     private async Task<RecommendationHost> StartAsync(string pause)
     {
-        var host = await RecommendationHost.StartAsync(
-            backends, settings: ("Recommendation:ImportPause", pause));
+        var host = await RecommendationHost.StartAsync(settings: ("Recommendation:ImportPause", pause));
         await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
         return host;
     }

@@ -3,7 +3,6 @@ using Ecom.Recommendation.Refresh;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using StackExchange.Redis;
 using Xunit;
@@ -12,7 +11,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Erased visitors and obsolete lists must not remain in Redis.</summary>
-public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
+public sealed class LeftoverTests
 {
     private static readonly string[] _both = ["c:ann", "c:bea"];
 
@@ -22,7 +21,7 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
     [InlineData("states")]
     public async Task A_customer_who_is_erased_while_values_are_computed_is_not_written_back(string making)
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         var services = host.Service.Services;
         await using var connection = await host.ConnectAsync();
 
@@ -51,7 +50,7 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
     [InlineData("recommendation:list:1:")]
     public async Task Data_of_an_erased_customer_left_by_a_crashed_writer_is_found(string prefix)
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.PromoteAsync(["a", "b"], ["a", "b"]);
         var services = host.Service.Services;
         var redis = services.GetRequiredService<IConnectionMultiplexer>().GetDatabase();
@@ -75,7 +74,7 @@ public sealed class LeftoverTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task An_interrupted_list_deletion_completes_when_the_next_generation_is_dropped()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("a", 1)));
         await host.ConsumedAsync();
         await host.PromoteAsync(["a", "b"], ["a", "b"]);

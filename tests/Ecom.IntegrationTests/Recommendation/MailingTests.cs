@@ -19,13 +19,10 @@ public sealed class MailingTests(Backends backends) : ProfilingFixture(backends)
     private const string Route = "/v1/recommendations/export";
     private static readonly string[] _listed = ["ann", "objector", "withdrew", "silent", "erased", "=new", "ann"];
 
-    private readonly Backends _backends = backends;
-
     [Fact]
     public async Task An_export_has_a_row_for_each_customer_who_may_be_contacted_and_its_clicks_are_credited()
     {
         await using var shop = await StartAsync(
-            _backends,
             null,
             ("Services:Profiling", Service.Address.AbsoluteUri),
             ("Keys:Own", ServiceHost.GetKey("service")));

@@ -7,14 +7,13 @@ using Ecom.Hosting.Keys;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Responses;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends>
+public sealed class MeasurementTests
 {
     private static readonly DateTimeOffset _hour = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
@@ -23,7 +22,7 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
     {
         var clock = new SetClock(_hour.AddMinutes(10));
         await using var shop = await RecommendationHost.StartAsync(
-            backends, clock, ("Recommendation:MinResponsesPerMeasurement", "200"));
+            clock, ("Recommendation:MinResponsesPerMeasurement", "200"));
         await using var second = await shop.StartReplicaAsync();
         var heard = new ConcurrentQueue<ModelOutcomesMeasured>();
         var bus = shop.Service.Services.GetRequiredService<IBusControl>();
@@ -71,7 +70,7 @@ public sealed class MeasurementTests(Backends backends) : IClassFixture<Backends
     {
         var clock = new SetClock(_hour);
         await using var shop = await RecommendationHost.StartAsync(
-            backends, clock, publish ? [] : [("Recommendation:PublishResponses", "false")]);
+            clock, publish ? [] : [("Recommendation:PublishResponses", "false")]);
         var heard = new ConcurrentQueue<RecommendationsServed>();
         var sentinel = new Sentinel();
         await shop.Service.Services.GetRequiredService<IBusControl>().ConnectReceiveEndpoint("test-served", queue =>

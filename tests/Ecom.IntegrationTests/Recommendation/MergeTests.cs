@@ -1,16 +1,15 @@
 using Dapper;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class MergeTests(Backends backends) : IClassFixture<Backends>
+public sealed class MergeTests
 {
     [Fact]
     public async Task What_was_bought_under_any_id_is_not_recommended_to_any_of_them()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await using var connection = await host.ConnectAsync();
         var at = DateTimeOffset.UtcNow.AddDays(-1);
         MergedPerson[] people = [new("forward", at), new("backward", at)];

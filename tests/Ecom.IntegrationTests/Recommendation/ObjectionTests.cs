@@ -6,21 +6,20 @@ using Ecom.Contracts.Customers;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Refresh;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class ObjectionTests(Backends backends) : IClassFixture<Backends>
+public sealed class ObjectionTests
 {
     private readonly DateTimeOffset _start = DateTimeOffset.UtcNow.AddMinutes(-10);
 
     [Fact]
     public async Task An_objection_stops_personal_results_for_the_customer_and_their_browsers_until_a_later_grant()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(Product("a"), Product("b"), Product("c"), Product("d"));
         await host.PromoteAsync([.. Enumerable.Range(0, 40).Select(i => i % 2 == 0 ? new[] { "a", "b" } : ["c", "d"])]);
         await host.PromoteRatingsAsync(Enumerable.Range(0, 20).Select(user => (user, "a", 1f + (user % 5))));

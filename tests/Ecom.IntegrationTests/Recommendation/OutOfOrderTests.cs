@@ -3,21 +3,20 @@ using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Messages of different queues can arrive out of order without changing the result.</summary>
-public sealed class OutOfOrderTests(Backends backends) : IClassFixture<Backends>
+public sealed class OutOfOrderTests
 {
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
     public async Task A_sale_that_arrives_before_its_stock_report_is_deducted_from_that_stock()
     {
-        await using var host = await StartAsync(backends, new SetClock(_now));
+        await using var host = await StartAsync(new SetClock(_now));
         await SendAsync(host, Product("back", stock: 0) with { ChangedAt = _now.AddDays(-1) });
         await SendAsync(host, Order("ann", null, _now.AddMinutes(1), ("back", 3), ("new", 3), ("more", 3)));
 
@@ -32,7 +31,7 @@ public sealed class OutOfOrderTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task An_event_delayed_past_its_sign_in_transfers_the_history_and_a_later_one_does_not()
     {
-        await using var host = await StartAsync(backends, new SetClock(_now));
+        await using var host = await StartAsync(new SetClock(_now));
         await using var connection = await host.ConnectAsync();
         await SendAsync(host, new CustomerIdentified
         {
@@ -62,7 +61,7 @@ public sealed class OutOfOrderTests(Backends backends) : IClassFixture<Backends>
             select count(*) from pg_locks
             where not granted and database = (select oid from pg_database where datname = current_database())
             """;
-        await using var host = await StartAsync(backends, new SetClock(_now));
+        await using var host = await StartAsync(new SetClock(_now));
         await using var connection = await host.ConnectAsync();
         await using (var slow = await connection.BeginTransactionAsync())
         {

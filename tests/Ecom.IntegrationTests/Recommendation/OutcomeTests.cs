@@ -5,12 +5,11 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
+public sealed class OutcomeTests
 {
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
@@ -153,7 +152,7 @@ public sealed class OutcomeTests(Backends backends) : IClassFixture<Backends>
 
     // The delay is so long that no order is counted before its click arrives, even if the machine stalls.
     private Task<RecommendationHost> StartAsync() => RecommendationHost.StartAsync(
-        backends, new SetClock(_now), ("Recommendation:AttributionDelay", "00:10:00"));
+        new SetClock(_now), ("Recommendation:AttributionDelay", "00:10:00"));
 
     // Waits for all candidate events, including redelivered ones, then ends the delay so that they are counted.
     private static async Task CountedAsync(RecommendationHost shop, long events)

@@ -3,20 +3,19 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Tests recommendations that a page requests directly, with a public key.</summary>
-public sealed class PageTests(Backends backends) : IClassFixture<Backends>
+public sealed class PageTests
 {
     [Fact]
     public async Task A_shop_page_can_request_for_its_visitor_but_not_for_a_customer()
     {
         using var keys = Keys();
-        await using var host = await RecommendationHost.StartAsync(backends, null, ("Keys:Path", keys.Path));
+        await using var host = await RecommendationHost.StartAsync(null, ("Keys:Path", keys.Path));
         await host.SendCatalogueAsync(Product("a"), Product("b"));
 
         using var own = await RecommendAsync(host, "https://shop.example", "customerId=ann&anonymousId=x");
@@ -38,7 +37,7 @@ public sealed class PageTests(Backends backends) : IClassFixture<Backends>
     public async Task Knowing_a_customer_id_does_not_reveal_what_that_customer_viewed()
     {
         using var keys = Keys();
-        await using var host = await RecommendationHost.StartAsync(backends, null, ("Keys:Path", keys.Path));
+        await using var host = await RecommendationHost.StartAsync(null, ("Keys:Path", keys.Path));
         await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
         await host.PromoteAsync(["a", "b", "c"], ["a", "b", "d"], ["a", "b", "e"], ["c", "d"], ["d", "e"], ["e", "f"]);
         await host.PublishAsync(new InteractionsRecorded

@@ -2,17 +2,16 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
+public sealed class PlacementTests
 {
     [Fact]
     public async Task A_placement_is_set_used_on_every_replica_and_deleted_and_each_change_is_recorded()
     {
-        await using var shop = await RecommendationHost.StartAsync(backends);
+        await using var shop = await RecommendationHost.StartAsync();
         await using var second = await shop.StartReplicaAsync();
         await shop.SendCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));
 
@@ -60,7 +59,7 @@ public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
             ("Landing!", """{"sources": ["popular"]}""", "name"),
             ("landing", """{"sources": ["popular"], "divresity": 1}""", ""),
         ];
-        await using var shop = await RecommendationHost.StartAsync(backends);
+        await using var shop = await RecommendationHost.StartAsync();
         foreach (var (name, body, path) in cases)
         {
             var response = await shop.Ops.PutAsync(
@@ -74,7 +73,7 @@ public sealed class PlacementTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task A_key_that_only_reads_changes_no_placement()
     {
-        await using var shop = await RecommendationHost.StartAsync(backends);
+        await using var shop = await RecommendationHost.StartAsync();
 
         var response = await shop.Read.PutAsJsonAsync("/v1/placements/home", new { sources = new[] { "popular" } });
 

@@ -7,7 +7,6 @@ using Ecom.Contracts.Catalogue;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Settings;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
@@ -15,7 +14,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>A page with a public key gets products that it can render, and only those in its filter.</summary>
-public sealed class ProductCardTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class ProductCardTests : IAsyncLifetime
 {
     private static readonly ProductChanged _shirt = Product("shirt-m", "Acme", "Tops / Shirts", 40) with
     {
@@ -33,7 +32,7 @@ public sealed class ProductCardTests(Backends backends) : IClassFixture<Backends
 
     public async Task InitializeAsync()
     {
-        _host = await StartAsync(backends);
+        _host = await StartAsync();
         _page = _host.Service.CreateClient("collect");
         ProductChanged[] products =
         [

@@ -7,7 +7,6 @@ using Ecom.Contracts.Orders;
 using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Products;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
@@ -15,12 +14,12 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Lists follow the products' attributes, descriptions, ratings and history, without a model.</summary>
-public sealed class ProductContentTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class ProductContentTests : IAsyncLifetime
 {
     private readonly DateTimeOffset _now = DateTimeOffset.UtcNow;
     private RecommendationHost _host = null!;
 
-    public async Task InitializeAsync() => _host = await StartAsync(backends);
+    public async Task InitializeAsync() => _host = await StartAsync();
 
     public async Task DisposeAsync() => await _host.DisposeAsync();
 

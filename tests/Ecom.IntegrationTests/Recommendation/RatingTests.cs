@@ -3,18 +3,17 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class RatingTests(Backends backends) : IClassFixture<Backends>
+public sealed class RatingTests
 {
     [Fact]
     public async Task A_promoted_model_predicts_ratings_for_visitors_who_have_rated_something()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         var none = await host.Read.GetAsync("/v1/ratings?customerId=ann&productId=a");
         Assert.Equal(HttpStatusCode.NotFound, none.StatusCode);
         Assert.Contains("trainer", await none.Content.ReadAsStringAsync(), StringComparison.Ordinal);

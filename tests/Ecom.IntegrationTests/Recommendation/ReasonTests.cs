@@ -3,14 +3,13 @@ using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Checks the reasons given to many customers against what each of them did.</summary>
-public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
+public sealed class ReasonTests
 {
     private const int Customers = 300;
     private const int Products = 50;
@@ -47,7 +46,7 @@ public sealed class ReasonTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Every_reason_matches_the_visitor_events_and_none_cites_the_product_itself()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync([.. Enumerable.Range(0, Products).Select(number => Product($"p{number}"))]);
         await host.PlaceAsync(
             "again", new { sources = new[] { "personal" }, excludeSeen = false, excludeBought = false });

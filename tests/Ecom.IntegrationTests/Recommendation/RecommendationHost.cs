@@ -3,11 +3,10 @@ using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
-using Ecom.Recommendation;
+using Ecom.IntegrationTests.Lending;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Products;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -19,12 +18,11 @@ internal sealed class RecommendationHost : IAsyncDisposable
 {
     private readonly string _storage = Directory.CreateTempSubdirectory("ecom-rules-").FullName;
     private readonly ConsumedMessages _messages = new();
-    private Dictionary<string, string?> _configuration = [];
-    private PooledVirtualHost? _broker;
     private ModelServer? _models;
-    private ServiceHost? _service;
+    private LentHost _host = null!;
+    private ConnectHandle _observer = null!;
 
-    public ServiceHost Service => _service!;
+    public ServiceHost Service => _host.Service;
 
     public ModelServer Models => _models!;
 
@@ -36,16 +34,12 @@ internal sealed class RecommendationHost : IAsyncDisposable
     public SetClock? Clock { get; private init; }
 
     public static async Task<RecommendationHost> StartAsync(
-        Backends backends, SetClock? clock = null, params (string Key, string Value)[] settings)
+        SetClock? clock = null, params (string Key, string Value)[] settings)
     {
         var host = new RecommendationHost { Clock = clock };
         host._models = await ModelServer.StartAsync();
-        host._broker = await backends.BorrowVirtualHostAsync("recommendation");
-        host._configuration = new Dictionary<string, string?>
+        var configuration = new Dictionary<string, string?>
         {
-            ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("recommendation")).ConnectionString,
-            ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
-            ["ConnectionStrings:RabbitMq"] = host._broker.Address.ToString(),
             ["Services:Training"] = host._models.Address,
             ["Storage:Path"] = host._storage,
             ["Recommendation:PopularInterval"] = "00:00:01",
@@ -55,10 +49,11 @@ internal sealed class RecommendationHost : IAsyncDisposable
         };
         foreach (var (key, value) in settings)
         {
-            host._configuration[key] = value;
+            configuration[key] = value;
         }
 
-        host._service = await host.StartReplicaAsync();
+        host._host = await LentHost.BorrowAsync("recommendation", clock ?? TimeProvider.System, configuration);
+        host._observer = host.Service.Services.GetRequiredService<IBus>().ConnectConsumeObserver(host._messages);
         host.Read = host.Service.CreateClient("read");
         host.Ops = host.Service.CreateClient("ops");
         return host;
@@ -66,27 +61,16 @@ internal sealed class RecommendationHost : IAsyncDisposable
 
     public async Task<ServiceHost> StartReplicaAsync()
     {
-        var replica = await ServiceHost.StartAsync(
-            app =>
-            {
-                if (Clock is not null)
-                {
-                    app.Services.AddSingleton<TimeProvider>(Clock);
-                }
-
-                app.AddRecommendation();
-            },
-            app => app.MapRecommendation(),
-            _configuration);
+        var replica = await _host.StartReplicaAsync();
         replica.Services.GetRequiredService<IBusControl>().ConnectConsumeObserver(_messages);
         return replica;
     }
 
     public async ValueTask DisposeAsync()
     {
-        await Service.DisposeAsync();
+        _observer.Disconnect();
+        await _host.ReturnAsync();
         await _models!.DisposeAsync();
-        _broker!.Dispose();
         Directory.Delete(_storage, recursive: true);
     }
 

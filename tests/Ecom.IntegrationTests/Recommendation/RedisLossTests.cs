@@ -28,7 +28,6 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     {
         _redis = await backends.StartOwnRedisAsync();
         _host = await StartAsync(
-            backends,
             null,
             ("ConnectionStrings:Redis", _redis.Configuration),
             ("Recommendation:ImportPause", "00:05:00"));

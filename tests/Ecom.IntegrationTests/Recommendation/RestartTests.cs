@@ -4,7 +4,6 @@ using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Serving;
 using Ecom.Storage.Jobs;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Xunit;
@@ -13,12 +12,12 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Restarts of the service or its database are invisible to callers.</summary>
-public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
+public sealed class RestartTests
 {
     [Fact]
     public async Task The_first_response_uses_the_catalogue_and_the_model_even_if_they_load_slowly()
     {
-        await using var host = await StartAsync(backends);
+        await using var host = await StartAsync();
         await host.SendCatalogueAsync(Product("tea"), Product("cup"), Product("pot"));
         await host.PromoteAsync(["tea", "cup"], ["tea", "cup"], ["pot"]);
 
@@ -47,7 +46,7 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
             where not waiting.granted and held.relation = 'outbox'::regclass
               and database = (select oid from pg_database where datname = current_database())
             """;
-        await using var host = await StartAsync(backends);
+        await using var host = await StartAsync();
         await using var connection = await host.ConnectAsync();
         await connection.ExecuteAsync("begin; lock answer_hours in share mode");
         await host.QueryAsync("placement=home");
@@ -70,7 +69,7 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
             create sequence tried;
             alter table answer_hours add check (nextval('tried') > 0 and placement <> 'home')
             """;
-        await using var host = await StartAsync(backends);
+        await using var host = await StartAsync();
         await using var connection = await host.ConnectAsync();
         await connection.ExecuteAsync(Reject);
         await host.QueryAsync("placement=home");
@@ -90,7 +89,7 @@ public sealed class RestartTests(Backends backends) : IClassFixture<Backends>
             select (select count(*) from answer_hours) + (select count(*) from shown_products)
                 + (select count(*) from answer_samples) + (select count(*) from exposures)
             """;
-        await using var host = await StartAsync(backends);
+        await using var host = await StartAsync();
         await using var connection = await host.ConnectAsync();
         await host.PublishAsync(Product("tea"));
         await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("tea", 3)));

@@ -9,7 +9,6 @@ using Ecom.Contracts.Models;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Refresh;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using StackExchange.Redis;
 using Xunit;
@@ -18,7 +17,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Gradual rollouts in a shop that serves version 1. Version n recommends "cup-n" with tea.</summary>
-public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class RolloutTests : IAsyncLifetime
 {
     private readonly SetClock _clock = new(ModelServer.PromotedAt);
     private RecommendationHost _shop = null!;
@@ -27,7 +26,7 @@ public sealed class RolloutTests(Backends backends) : IClassFixture<Backends>, I
 
     public async Task InitializeAsync()
     {
-        _shop = await StartAsync(backends, _clock);
+        _shop = await StartAsync(_clock);
         await _shop.PromoteAsync(["tea", "cup-1"]);
     }
 

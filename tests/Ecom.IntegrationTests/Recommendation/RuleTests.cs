@@ -4,12 +4,11 @@ using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
+public sealed class RuleTests
 {
     private static readonly DateTimeOffset _now = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
@@ -142,7 +141,7 @@ public sealed class RuleTests(Backends backends) : IClassFixture<Backends>
 
     private async Task<RecommendationHost> StartAsync(SetClock clock)
     {
-        var shop = await RecommendationHost.StartAsync(backends, clock, ("Recommendation:SamplesPerSecond", "1000"));
+        var shop = await RecommendationHost.StartAsync(clock, ("Recommendation:SamplesPerSecond", "1000"));
         await shop.SendCatalogueAsync(
             RecommendationHost.Product("a", "Acme", price: 1),
             RecommendationHost.Product("b", "Acme", price: 2),

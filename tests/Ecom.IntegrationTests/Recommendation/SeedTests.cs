@@ -1,6 +1,5 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
@@ -9,14 +8,14 @@ namespace Ecom.IntegrationTests.Recommendation;
 /// <summary>
 /// Tests recommendations for a product or cart about which the request or the model has little information.
 /// </summary>
-public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
+public sealed class SeedTests
 {
     private static readonly string[][] _baskets = [["a", "b"], ["a", "b"], ["a", "b", "c"], ["c", "d"], ["d", "e"]];
 
     [Fact]
     public async Task A_cart_filled_by_events_seeds_the_response()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync([.. "abcde".Select(id => Product(id.ToString()))]);
         await host.PromoteAsync(_baskets);
         Assert.Null((await host.QueryAsync("placement=cart&anonymousId=v")).Items[0].Reason.ProductId);
@@ -42,7 +41,7 @@ public sealed class SeedTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task A_product_unknown_to_the_model_gets_similar_products()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(
             [
                 .. "abcde".Select(id => Product(id.ToString(), "Bolt", "Radios", price: 20)),

@@ -4,7 +4,6 @@ using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
@@ -13,7 +12,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 /// <summary>
 /// A visitor's interactions with a product determine whether it is shown again, and with which reason.
 /// </summary>
-public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
+public sealed class SeenTests
 {
     private static readonly string[][] _baskets =
         [["a", "b", "c"], ["a", "b", "d"], ["a", "b", "e"], ["c", "d"], ["d", "e"], ["e", "f"]];
@@ -149,7 +148,7 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Feedback_without_a_product_is_rejected()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         using var client = host.Service.CreateClient("ingest");
 
         using var response = await client.PostAsJsonAsync(
@@ -180,7 +179,7 @@ public sealed class SeenTests(Backends backends) : IClassFixture<Backends>
 
     private async Task<RecommendationHost> StartAsync()
     {
-        var host = await RecommendationHost.StartAsync(backends);
+        var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
         await host.PromoteAsync(_baskets);
         return host;

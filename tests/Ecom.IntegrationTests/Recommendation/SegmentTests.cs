@@ -2,7 +2,6 @@ using Ecom.Client;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Profiles;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Npgsql;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
@@ -10,7 +9,7 @@ using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>New customers first see the products that are popular in their segment.</summary>
-public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
+public sealed class SegmentTests
 {
     [Fact]
     public async Task New_customers_see_what_is_popular_in_their_segment_and_why()
@@ -90,7 +89,7 @@ public sealed class SegmentTests(Backends backends) : IClassFixture<Backends>
     // bread.
     private async Task<RecommendationHost> StartAsync()
     {
-        var shop = await RecommendationHost.StartAsync(backends);
+        var shop = await RecommendationHost.StartAsync();
         await shop.SendCatalogueAsync(
             Product("bread"), Product("cap"), Product("sock"), Product("watch"), Product("yacht"), Product("zip"));
         var now = DateTimeOffset.UtcNow;

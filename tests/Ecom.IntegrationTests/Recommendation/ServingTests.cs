@@ -143,7 +143,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task A_filter_with_too_few_matches_is_relaxed_or_shortens_the_response_and_says_so()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(
             Product("a 1", brand: "Acme", category: "Home / Lights", price: 5),
             Product("b", brand: "Bolt", category: "Home", price: 15),
@@ -209,7 +209,6 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
     {
         var redis = await backends.StartOwnRedisAsync();
         await using var host = await RecommendationHost.StartAsync(
-            backends,
             null,
             ("ConnectionStrings:Redis", redis.Configuration),
             ("Recommendation:RedisTimeout", "00:00:00.250"));
@@ -238,7 +237,6 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
     {
         var redis = await backends.StartOwnRedisAsync();
         await using var host = await RecommendationHost.StartAsync(
-            backends,
             null,
             ("ConnectionStrings:Redis", redis.Configuration),
             ("Recommendation:RedisTimeout", "00:00:00.250"));
@@ -275,7 +273,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
 
     private async Task<RecommendationHost> StartWithProductsAsync(int count)
     {
-        var host = await RecommendationHost.StartAsync(backends);
+        var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync([.. Enumerable.Range(1, count).Select(number => Product($"p{number}"))]);
         return host;
     }

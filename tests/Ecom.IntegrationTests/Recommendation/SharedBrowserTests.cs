@@ -1,17 +1,16 @@
 using Dapper;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class SharedBrowserTests(Backends backends) : IClassFixture<Backends>
+public sealed class SharedBrowserTests
 {
     [Fact]
     public async Task An_anonymous_event_is_assigned_to_one_customer_and_is_erased_with_them()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await using var connection = await host.ConnectAsync();
         foreach (var order in new[] { "forward", "backward", "shuffled" })
         {

@@ -3,14 +3,13 @@ using Ecom.Contracts.Orders;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
 /// <summary>Tests the detection of unusual demand while the shop as a whole grows or shrinks.</summary>
-public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
+public sealed class TrendingTests
 {
     [Theory]
     [InlineData(10)]
@@ -18,7 +17,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     [InlineData(0.2)]
     public async Task A_product_trends_when_it_outgrows_the_shop(double growth)
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
 
         // Twenty products follow the shop's trend, one of each size grows three times as much, and one loses half.
         await AddDaysAsync(host, "usual", from: 7, to: 27, products: 20, viewsOfFirst: 500);
@@ -36,7 +35,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task A_shop_has_no_trend_baseline_in_its_first_week()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         await AddDaysAsync(host, "new", from: 0, to: 6, products: 5, viewsOfFirst: 500);
 
         Assert.Empty(await ReadTrendingAsync(host));
@@ -45,7 +44,7 @@ public sealed class TrendingTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Cancelled_orders_do_not_make_a_product_popular()
     {
-        await using var host = await RecommendationHost.StartAsync(backends);
+        await using var host = await RecommendationHost.StartAsync();
         var at = new DateTimeOffset(2026, 11, 20, 9, 0, 0, TimeSpan.Zero);
         var (kept, undone, early) = (Order("kept"), Order("undone"), Order("early"));
         await host.PublishAsync(RecommendationHost.Product("tea"));

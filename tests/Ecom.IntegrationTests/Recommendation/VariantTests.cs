@@ -6,19 +6,18 @@ using Ecom.Contracts.Profiles;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class VariantTests(Backends backends) : IClassFixture<Backends>
+public sealed class VariantTests
 {
     [Fact]
     public async Task Variants_are_found_by_their_parent_options_and_categories()
     {
-        await using var host = await StartAsync(backends);
+        await using var host = await StartAsync();
         await host.SendCatalogueAsync(
             Product("belt"),
             Product("cup"),
@@ -88,7 +87,7 @@ public sealed class VariantTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task Earlier_signals_add_up_once_products_are_grouped()
     {
-        await using var host = await StartAsync(backends, null, ("Recommendation:TogetherInterval", "00:00:01"));
+        await using var host = await StartAsync(null, ("Recommendation:TogetherInterval", "00:00:01"));
         var now = new DateTimeOffset(2025, 6, 1, 12, 0, 0, TimeSpan.Zero);
         ProductChanged[] tees = [Tee("S"), Tee("M"), Tee("L")];
         await host.SendCatalogueAsync(

@@ -9,7 +9,6 @@ using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Xunit;
@@ -18,7 +17,7 @@ using Messages = Ecom.IntegrationTests.Profiling.ShopMessages;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
-public sealed class VisitorListTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+public sealed class VisitorListTests : IAsyncLifetime
 {
     private static readonly DateTimeOffset _now = new(2026, 6, 1, 12, 0, 0, TimeSpan.Zero);
     private static readonly string[] _coffees = [.. Enumerable.Range(0, 6).Select(at => $"roast-{at}")];
@@ -28,7 +27,7 @@ public sealed class VisitorListTests(Backends backends) : IClassFixture<Backends
 
     public async Task InitializeAsync()
     {
-        _host = await StartAsync(backends, new SetClock(_now));
+        _host = await StartAsync(new SetClock(_now));
         await SendAsync(
         [
             .. _coffees.Select(id => Product(id, category: "Food / Coffee")),

@@ -5,7 +5,6 @@ using System.Text.Json.Nodes;
 using Ecom.Client;
 using Ecom.Contracts.Behaviour;
 using Ecom.Testing;
-using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
@@ -196,8 +195,6 @@ public sealed class WholePageTests(WholePageTests.TeaShop shop) : IClassFixture<
 
     public sealed class TeaShop : IAsyncLifetime
     {
-        private Backends Backends { get; } = new();
-
         private KeyFile Keys { get; } = new KeyFile()
             .With("browser", ["collect"], ["https://shop.example"])
             .With("slow", ["collect"], ["https://shop.example"], visitorRequestsPerSecond: 1)
@@ -211,8 +208,7 @@ public sealed class WholePageTests(WholePageTests.TeaShop shop) : IClassFixture<
 
         public async Task InitializeAsync()
         {
-            await Backends.InitializeAsync();
-            Host = await StartAsync(Backends, null, ("Keys:Path", Keys.Path), ("Recommendation:ListLength", "10"));
+            Host = await StartAsync(null, ("Keys:Path", Keys.Path), ("Recommendation:ListLength", "10"));
             var view = Act(InteractionKind.ProductViewed, "laptop", "tea0", null, DateTimeOffset.UtcNow);
             await Host.PublishAsync(new InteractionsRecorded { Interactions = [view with { CustomerId = "ann" }] });
             await Host.PublishAsync(Product("draft") with { Active = false });
@@ -229,7 +225,6 @@ public sealed class WholePageTests(WholePageTests.TeaShop shop) : IClassFixture<
         public async Task DisposeAsync()
         {
             await Host.DisposeAsync();
-            await Backends.DisposeAsync();
             Keys.Dispose();
         }
     }

@@ -20,7 +20,6 @@ public sealed class LearntWeightsTests(Backends backends) : IClassFixture<Backen
         await using var training = await TrainingFixture.StartAsync(backends);
         training.Interactions = PlantedTastes.ToBody(Shop());
         await using var shop = await RecommendationHost.StartAsync(
-            backends,
             clock: null,
             ("ConnectionStrings:RabbitMq", training.Broker),
             ("Services:Training", training.Service.Address.ToString()));

@@ -11,7 +11,7 @@ public sealed class ReplayGateTests(Backends backends) : IClassFixture<Backends>
     [Fact]
     public async Task The_blend_wins_on_the_shops_own_placements_where_browsers_come_once()
     {
-        await using var shop = await RecommendationHost.StartAsync(backends);
+        await using var shop = await RecommendationHost.StartAsync();
         await shop.PlaceAsync("sidebar", new { sources = (string[])["session", "popular"] });
         await using var training = await TrainingFixture.StartAsync(
             backends, ("Services:Recommendation", shop.Service.Address.ToString()));

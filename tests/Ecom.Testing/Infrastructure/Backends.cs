@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
@@ -30,6 +31,8 @@ public sealed record TestDatabase(string ConnectionString, string AdministratorC
 public sealed class Backends : IAsyncLifetime
 {
     private const string RedisCounter = "ecom:test:databases";
+
+    private static readonly ConcurrentDictionary<int, Backends> _redisOwners = [];
 
     private readonly List<(string Database, string? Role)> _databases = [];
     private readonly Dictionary<string, TestDatabase> _filled = [];
@@ -112,8 +115,14 @@ public sealed class Backends : IAsyncLifetime
         await using var connection = await ConnectionMultiplexer.ConnectAsync($"{Addresses.Redis},allowAdmin=true");
         var server = connection.GetServers()[0];
         var count = int.Parse((await server.ConfigGetAsync("databases"))[0].Value, CultureInfo.InvariantCulture);
-        var ticket = await connection.GetDatabase(0).StringIncrementAsync(RedisCounter);
-        var number = (int)(1 + (ticket % (count - 1)));
+        int number;
+        do
+        {
+            var ticket = await connection.GetDatabase(0).StringIncrementAsync(RedisCounter);
+            number = (int)(1 + (ticket % (count - 1)));
+        }
+        while (!_redisOwners.TryAdd(number, this));
+
         await server.FlushDatabaseAsync(number);
         return $"{Addresses.Redis},defaultDatabase={number}";
     }
@@ -216,6 +225,11 @@ public sealed class Backends : IAsyncLifetime
     /// <inheritdoc />
     public async Task DisposeAsync()
     {
+        foreach (var owned in _redisOwners.Where(one => one.Value == this))
+        {
+            _redisOwners.TryRemove(owned);
+        }
+
         // Each drop waits for a checkpoint, and concurrent drops share one.
         await Task.WhenAll(_databases.Select(one =>
             ServiceDatabase.DropAsync(Addresses.Postgres, one.Database, one.Role)));

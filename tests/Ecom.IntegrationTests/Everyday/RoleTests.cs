@@ -2,13 +2,14 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Ecom.Console.Api;
 using Ecom.Hosting.Keys;
+using Ecom.IntegrationTests.ConsoleTasks;
 using Xunit;
 
-namespace Ecom.IntegrationTests.ConsoleTasks;
+namespace Ecom.IntegrationTests.Everyday;
 
 /// <summary>Walks the operations of all services, to check who may use them and that changes are audited.</summary>
-[Collection(nameof(DemoShop)), Lane(Lane.People)]
-public sealed partial class RoleTests(DemoShop shop)
+[Collection(nameof(SharedShop)), Trait("Category", "Everyday")]
+public sealed partial class RoleTests(SharedShop shop)
 {
     // Whose job an operation is. The first rule that matches "service METHOD path" counts. An administrator may do
     // everything, and an operation without a rule is for administrators only.

@@ -1,14 +1,15 @@
 using Ecom.Console.Layout;
 using Ecom.Hosting.Keys;
+using Ecom.IntegrationTests.ConsoleTasks;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
 
-namespace Ecom.IntegrationTests.ConsoleTasks;
+namespace Ecom.IntegrationTests.Everyday;
 
 /// <summary>The navigation around all pages.</summary>
-[Collection(nameof(DemoShop)), Lane(Lane.Recommendations)]
-public sealed class ShellTests(DemoShop shop)
+[Collection(nameof(SharedShop)), Trait("Category", "Everyday")]
+public sealed class ShellTests(SharedShop shop)
 {
     [Theory]
     [InlineData(Roles.Viewer, "/today", "Planning Customers Recommendations")]
@@ -49,7 +50,7 @@ public sealed class ShellTests(DemoShop shop)
     public async Task Every_address_of_an_earlier_release_leads_to_a_page()
     {
         const string Former = "/features /fraud/baselines /fraud/delivery /fraud/holds /fraud/lookups /planning "
-            + "/planning/p-0001 /recommendations/mailings /runs /stock/health /stock/launches /stock/promotions";
+            + "/planning/p1 /recommendations/mailings /runs /stock/health /stock/launches /stock/promotions";
         await using var tab = await shop.OpenAsync(Roles.Admin, "/not-found");
 
         foreach (var path in Former.Split(' '))
