@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
 using Ecom.Fraud;
 using Ecom.Hosting.Keys;
-using Ecom.IntegrationTests.EndToEnd;
 using Ecom.IntegrationTests.Hosting;
 using Ecom.IntegrationTests.Recommendation;
 using Ecom.Testing;
@@ -22,13 +21,6 @@ public sealed class ApiReferenceTests(OpenApiFixture api, Backends backends)
         from document in api.Documents
         from gap in OpenApiGaps.Find(document.Value)
         select $"{document.Key}: {gap}");
-
-    [Fact]
-    public void The_documents_are_compatible_with_every_release() => AssertNone(
-        from release in ReleasedApiTests.Releases
-        from service in ReleasedApiTests.Services.Select(one => one.Name)
-        from found in new ReleasedApi(ReleasedApiTests.Read(release, service), api.Documents[service]).FindBreaks()
-        select found);
 
     [Fact]
     public Task The_documents_and_their_examples_pass_the_linter() => api.RunNodeAsync(

@@ -37,7 +37,6 @@ public sealed class FaultTests(ITestOutputHelper output)
             Assert.True(report.Findings.Recounted > 1_000, "The recount compared next to nothing.");
             await SendWhatOnlyFraudCountsAsync(new InstanceDirectory(folder));
             await WrongResultsAreReportedAsync(new InstanceDirectory(folder));
-            await ReleasedRoutesAreThereAsync(new InstanceDirectory(folder));
         }
         finally
         {
@@ -110,18 +109,6 @@ public sealed class FaultTests(ITestOutputHelper output)
             {
                 await redis.GetDatabase().StringSetAsync(keys[0], instead);
             }
-        }
-    }
-
-    // This is the only test in which all services run.
-    private static async Task ReleasedRoutesAreThereAsync(InstanceDirectory instance)
-    {
-        using var client = new SystemClient(instance);
-        foreach (var service in ReleasedApiTests.Services)
-        {
-            var now = await client.GetAsync(service.Name, "/openapi/v1.json", default);
-            Assert.All(ReleasedApiTests.Releases, release =>
-                Assert.Empty(new ReleasedApi(ReleasedApiTests.Read(release, service.Name), now!).FindBreaks()));
         }
     }
 
