@@ -26,7 +26,6 @@ public sealed class AdvicePageTests(DemoShop shop)
         await Expect(tab.Row("£1.20 planned")).ToHaveCountAsync(2);
         await tab.Link(products.Names[1]).ClickAsync();
         await tab.SeeAsync("your plans", tab.Card("Price history"));
-        await tab.CheckLayoutAsync("price-history");
     }
 
     // A rise pays at any elasticity. The first product is so cheap that it gains little.

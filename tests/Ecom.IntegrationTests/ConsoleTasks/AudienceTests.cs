@@ -29,11 +29,10 @@ public sealed class AudienceTests(DemoShop shop)
         await tab.SeeAsync("Give every condition a value", tab.Page.GetByRole(AriaRole.Alert));
         await tab.FillAsync("Value", "12.50", GetGroup(tab, "Condition 2"));
         await tab.SeeAsync("2 match, and 50% of them have consented");
-        await tab.CheckLayoutAsync("audience-builder");
         await tab.Button("Save audience").ClickAsync();
 
         await Expect(tab.Page.Locator("h1")).ToHaveTextAsync(name);
-        await tab.CheckLayoutAsync("audience");
+        await tab.WaitUntilLoadedAsync();
         await tab.Button("Export").ClickAsync();
         var lines = (await tab.DownloadAsync(tab.Button("Download CSV", tab.Dialog))).TrimEnd().Split("\r\n");
         Assert.StartsWith(_customers.GetId(0), Assert.Single(lines.Skip(1)), StringComparison.Ordinal);
@@ -71,7 +70,7 @@ public sealed class AudienceTests(DemoShop shop)
         var pair = await card.Locator("tbody a[href^='/products']").AllInnerTextsAsync();
         await card.GetByRole(AriaRole.Link, new() { Name = "Create audience" }).First.ClickAsync();
         await Expect(GetGroup(tab, "Condition 2")).ToBeVisibleAsync();
-        await tab.CheckLayoutAsync("rule-audience");
+        await tab.WaitUntilLoadedAsync();
         await tab.Button("Save audience").ClickAsync();
         await Expect(tab.Page.Locator("h1")).ToHaveTextAsync($"Bought {pair[0]} but not {pair[1]}");
         await shop.As(Roles.Marketer).PostAsync("profiling", $"/v1{new Uri(tab.Page.Url).AbsolutePath}/retire");

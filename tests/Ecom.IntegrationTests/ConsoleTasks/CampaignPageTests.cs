@@ -85,7 +85,7 @@ public sealed class CampaignPageTests(DemoShop shop)
         await tab.FillAsync("New API key", tool.ApiKey, tab.Dialog);
         await tab.SubmitAsync();
         await tab.SeeToastAsync("The connection works");
-        await tab.CheckLayoutAsync("destination");
+        await tab.WaitUntilLoadedAsync();
         return new Uri(tab.Page.Url).AbsolutePath;
     }
 

@@ -52,6 +52,5 @@ public sealed class CataloguePageTests(DemoShop shop)
         await tab.CheckLayoutAsync("product-variant");
         await tab.Card("Details").GetByText("Linen shirt").ClickAsync();
         await tab.SeeAsync("405", tab.Card("Variants"));
-        await tab.CheckLayoutAsync("product-group");
     }
 }

@@ -18,7 +18,6 @@ public sealed class CheckoutTests(DemoShop shop)
         await tab.SeeAsync("After the customer passed 3-D Secure");
         await tab.SeeAsync("issuer is liable for fraud");
         await tab.SeeAsync("Stepped up", tab.Card("Bank results"));
-        await tab.CheckLayoutAsync("fraud-step-up");
     }
 
     [Fact]

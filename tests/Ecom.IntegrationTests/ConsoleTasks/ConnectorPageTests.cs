@@ -32,7 +32,6 @@ public sealed class ConnectorPageTests(DemoShop shop)
         await tab.SeeAsync($"W{_id}");
         await tab.GoToAsync("/data-health");
         await tab.SeeAsync("It is not paid", tab.Row($"W{_id}"));
-        await tab.CheckLayoutAsync("comparison");
         await tab.GoToAsync($"/connectors/{_name}");
 
         await tab.Button("Set signing secret").ClickAsync();

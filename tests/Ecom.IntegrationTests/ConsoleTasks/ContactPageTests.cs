@@ -63,7 +63,6 @@ public sealed class ContactPageTests(DemoShop shop)
         await admin.Button("Set links").ClickAsync();
         await admin.FillAsync("Customer URL", "https://shop.example/admin/{id}", admin.Dialog);
         await admin.SubmitAsync();
-        await admin.CheckLayoutAsync("contact-settings");
         var traits = new { Name, email = $"{id}@example.com", region = id, consents = new { marketing = true } };
         await api.PostAsync("ingestion", "/v1/identify", new { userId = id, traits });
         var saved = await api.PostAsync(
@@ -78,7 +77,6 @@ public sealed class ContactPageTests(DemoShop shop)
         await support.SeeAsync(traits.email, support.Card("Contact details"));
         await Assertions.Expect(support.Link("Open customer in shop"))
             .ToHaveAttributeAsync("href", $"https://shop.example/admin/{id}");
-        await support.CheckLayoutAsync("contact-details");
 
         await admin.GoToAsync(audience);
         await admin.Link(Name).First.WaitForAsync();

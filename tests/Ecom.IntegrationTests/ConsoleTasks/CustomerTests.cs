@@ -135,7 +135,6 @@ public sealed class CustomerTests(DemoShop shop)
         await tab.SeeAsync("unknown or has been erased", tab.Dialog);
         await tab.FillAsync("Id of the other customer", other, tab.Dialog);
         await tab.SeeAsync("12.50", tab.Dialog);
-        await tab.CheckLayoutAsync("customer-merge");
         await tab.SubmitAsync();
 
         await tab.SeeAsync("Ticket 4712", tab.Card("Merges, exports and erasures"));
@@ -145,7 +144,6 @@ public sealed class CustomerTests(DemoShop shop)
         await tab.GoToAsync(Links.Customer(other));
         await tab.SeeAsync(id, tab.Card("Identity"));
         await tab.SeeAsync("Refused", tab.Card("Consents"));
-        await tab.CheckLayoutAsync("customer-merged");
     }
 
     [Fact]

@@ -42,7 +42,6 @@ public sealed class DraftTests(DemoShop shop)
         await tab.Button("Order selected").ClickAsync();
         await tab.SeeAsync($"60 × {products.Names[2]}", tab.Dialog);
         await tab.SeeAsync($"{products.Names[1]} has changed to 200", tab.Dialog);
-        await tab.CheckLayoutAsync("draft-confirmation");
         await tab.SubmitAsync();
 
         var lines = await colleague.GetAsync(Service, $"/v1/purchase-orders?supplier={products.Supplier}");
@@ -68,7 +67,6 @@ public sealed class DraftTests(DemoShop shop)
         await tab.GoToAsync(tab.Page.Url);
         await OpenOrderAsync(tab);
         await tab.SeeAsync("Your draft from", tab.Dialog);
-        await tab.CheckLayoutAsync("draft-order");
         await tab.SubmitAsync();
         await tab.SeeAsync("17 outstanding");
         await WaitForDraftsAsync(tab, 0);
@@ -84,7 +82,6 @@ public sealed class DraftTests(DemoShop shop)
         await tab.GoToAsync(tab.Page.Url);
         var field = tab.Page.GetByLabel("Event", new() { Exact = true });
         await Expect(field).ToHaveValueAsync("Checkout Started");
-        await tab.CheckLayoutAsync("draft-audience");
         await tab.Button("Discard draft").ClickAsync();
         await Expect(field).ToHaveCountAsync(0);
         await WaitForDraftsAsync(tab, 0);

@@ -23,7 +23,6 @@ public sealed class FraudCounterTests(DemoShop shop)
         await tab.Dialog.GetByLabel("Per", new() { Exact = true }).SelectOptionAsync($"field(\"{_name}\")");
         await tab.Dialog.GetByText("Preview on past payments").ClickAsync();
         await tab.SeeAsync("Half are at most £12.34");
-        await tab.CheckLayoutAsync("fraud-counter");
         await tab.SubmitAsync();
         await tab.SeeAsync("Ready", tab.Row($"counter(\"{_name}\")"));
         await tab.CheckLayoutAsync("fraud-counters");

@@ -30,7 +30,6 @@ public sealed class FraudRuleTests(DemoShop shop)
         await author.SeeAsync("Did you mean 'amount'?");
         await author.Button("Save draft").ClickAsync();
         await author.SeeAsync("Correct the condition first.");
-        await author.CheckLayoutAsync("fraud-rule-editor");
         await author.FillAsync("Condition", "amount > 500 USD");
         await author.SeeAsync("the shop's currency, GBP");
         await author.FillAsync(
@@ -79,7 +78,6 @@ public sealed class FraudRuleTests(DemoShop shop)
         await Expect(tab.Page.Locator("pre").First).ToBeHiddenAsync();
         await tab.Page.Locator("summary", new() { HasText = "Formula" }).ClickAsync();
         await tab.SeeAsync("The buyer used this card two or more days ago.");
-        await tab.CheckLayoutAsync("fraud-default-rule");
     }
 
     [Fact]

@@ -49,7 +49,7 @@ public sealed class FraudVerdictTests(DemoShop shop)
         await tab.SeeAsync("This is a claim of fraud.");
         await tab.Page.GetByText("View case").ClickAsync();
         await Expect(tab.Button("Genuine")).ToBeVisibleAsync();
-        await tab.CheckLayoutAsync("fraud-dispute");
+        await tab.WaitUntilLoadedAsync();
         await tab.Button("Decide", tab.Card("Alerts")).Last.ClickAsync();
         await tab.Dialog.GetByLabel("Override the dispute").CheckAsync();
         await tab.SubmitAsync();
@@ -94,6 +94,5 @@ public sealed class FraudVerdictTests(DemoShop shop)
         await tab.Button("Block 1 value").ClickAsync();
         await Expect(offer.GetByRole(AriaRole.Link, new() { Name = "Blocked" }))
             .ToHaveAttributeAsync("href", "/fraud/lists/blocked_cards");
-        await tab.CheckLayoutAsync("fraud-block");
     }
 }

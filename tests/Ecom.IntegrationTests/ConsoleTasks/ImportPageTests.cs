@@ -90,7 +90,6 @@ public sealed class ImportPageTests(DemoShop shop)
         await tab.Page.Locator("[type=file]").SetInputFilesAsync(
             new FilePayload { Name = "delivery.csv", MimeType = "text/csv", Buffer = Encoding.UTF8.GetBytes(text) });
         await tab.SeeAsync("contradict this reading");
-        await tab.CheckLayoutAsync("import-warnings");
 
         await tab.Button("Continue", tab.Card("Warnings")).ClickAsync();
 

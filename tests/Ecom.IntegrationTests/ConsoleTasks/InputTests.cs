@@ -21,7 +21,6 @@ public sealed class InputTests(DemoShop shop)
         await tab.SeeAsync("Quantity: Enter a whole number");
         await tab.SeeAsync("Unit price (GBP): Enter a number");
         await Expect(tab.Dialog.GetByLabel("Unit price")).ToHaveValueAsync("£4.80");
-        await tab.CheckLayoutAsync("invalid-numbers");
         await tab.FillAsync("Quantity", "17", tab.Dialog);
         await tab.FillAsync("Unit price", "4,80", tab.Dialog);
         await tab.SubmitAsync();

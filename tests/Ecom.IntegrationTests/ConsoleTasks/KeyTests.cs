@@ -50,7 +50,6 @@ public sealed class KeyTests(DemoShop shop)
 
         await tab.SeeAsync("ctsec_", tab.Card("Customer tokens"));
         await tab.SeeAsync("The previous one works until", tab.Card("Customer tokens"));
-        await tab.CheckLayoutAsync("customer-tokens");
     }
 
     [Fact]

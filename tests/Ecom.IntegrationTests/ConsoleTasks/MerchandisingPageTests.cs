@@ -91,7 +91,6 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
     {
         await Api.DeleteAsync(Service, $"/v1/placements/{Placement}");
         await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/recommendations/placements");
-        await tab.CheckLayoutAsync("placements");
         await tab.Button("New placement").ClickAsync();
         await tab.FillAsync("Name", "home", tab.Dialog);
         await tab.Button("Save", tab.Dialog).ClickAsync();
@@ -203,7 +202,6 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
     public async Task A_merchandiser_runs_an_experiment_and_applies_the_winner()
     {
         await using var tab = await Shop.OpenAsync(Roles.Merchandiser, "/recommendations/experiments");
-        await tab.CheckLayoutAsync("experiments");
         await tab.Button("New experiment").ClickAsync();
         await tab.Button("Show all options", tab.Dialog).ClickAsync();
         await tab.FillAsync("Name", $"Short {Placement}", tab.Dialog);

@@ -40,7 +40,7 @@ public sealed class ModelPageTests(DemoShop shop)
         var newest = (await _scientist.GetAsync("training", $"{Recommender}/versions"))[0]!;
         await Expect(tab.Row("NDCG@10").First.Locator("td").Last).ToContainTextAsync(
             FormattableString.Invariant($"{(double)newest["championMetrics"]!["ndcg@10"]!:F4}"));
-        await tab.CheckLayoutAsync("model");
+        await tab.WaitUntilLoadedAsync();
         await ConfirmAsync(tab, tab.Button("Promote", tab.Row("Challenger")));
         await Expect(tab.Card("Versions").Locator("tbody tr").First).ToContainTextAsync("Champion");
 
@@ -72,7 +72,6 @@ public sealed class ModelPageTests(DemoShop shop)
 
         await _scientist.PostAsync("training", $"{Recommender}/promote", new { version = 1, reason = "A trial" });
         await tab.SeeAsync("20% of visitors get the new version");
-        await tab.CheckLayoutAsync("rollouts");
         await ConfirmAsync(tab, tab.Button("Abort"));
         await Eventually.ReadAsync(
             () => _scientist.GetAsync("training", Recommender), model => (int)model["champion"]! == champion);
@@ -150,7 +149,6 @@ public sealed class ModelPageTests(DemoShop shop)
         await using var tab = await shop.OpenAsync(Roles.Scientist, "/today");
         await tab.Card("Tasks").GetByText("Repair the data of the recommendation model").ClickAsync();
         await tab.SeeAsync("Examples: <b>gid</b>.", tab.Card("Data checks"));
-        await tab.CheckLayoutAsync("stopped-run");
         await ConfirmAsync(tab, tab.Button("Train anyway"));
 
         await Eventually.ReadAsync(

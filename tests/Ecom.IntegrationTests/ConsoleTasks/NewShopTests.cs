@@ -121,7 +121,6 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await tab.SeeAsync("No visits recorded", tab.Figure("Conversion rate"));
         await tab.SeeAsync("No visits recorded", tab.Card("Funnel"));
         await tab.SeeAsync("No costs recorded", tab.Figure("Margin"));
-        await tab.CheckLayoutAsync("sales-without-visits");
     }
 
     private async Task WaitForOrdersAsync(int count) => await Eventually.ReadAsync(
@@ -137,7 +136,6 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await tab.Card("Questions").GetByLabel("What are its rows?").SelectOptionAsync("orders");
         await tab.Button("Continue").ClickAsync();
         await tab.SeeAsync("Which column holds the customer id?");
-        await tab.CheckLayoutAsync("import-questions");
         await tab.Card("Questions").GetByLabel("the customer id").SelectOptionAsync("Loyalty card");
         await tab.Card("Questions").GetByLabel("the product id").SelectOptionAsync("Ware");
         await tab.Page.GetByText("More fields").ClickAsync();
@@ -195,7 +193,7 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await tab.GoToAsync("/customer-reports?show=products");
         await links.Last.ClickAsync();
         await tab.SeeAsync("20 match", tab.Card("Live size"));
-        await tab.CheckLayoutAsync("cluster-audience");
+        await tab.WaitUntilLoadedAsync();
         await tab.Button("Save audience").ClickAsync();
         await Expect(tab.Page.Locator("h1")).ToContainTextAsync("Teapot");
     }

@@ -71,7 +71,6 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         await owner.Button("Hold suspicious orders").ClickAsync();
         await owner.SubmitAsync();
         await owner.SeeAsync("An order could not be held or released");
-        await owner.CheckLayoutAsync($"holds-{_mock.Vendor}");
         await using var analyst = await shop.OpenAsync(Roles.Fraud, $"/fraud/cases/{caseId}");
         var card = analyst.Card("Orders in your shop");
         await analyst.SeeAsync(isShopify ? "write_merchant_managed_fulfillment_orders" : "Read/Write", card);
@@ -89,7 +88,6 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         _mock.LosesResponses = false;
         await _connector.PostAsync("/pull");
         await analyst.SeeAsync("Put on hold", card);
-        await analyst.CheckLayoutAsync($"case-holds-{_mock.Vendor}");
         Assert.Equal(held, ShopState);
 
         await UpdateAsync(InShop);

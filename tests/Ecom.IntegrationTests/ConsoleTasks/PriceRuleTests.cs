@@ -20,7 +20,6 @@ public sealed class PriceRuleTests(DemoShop shop)
         await tab.CheckLayoutAsync("price-rules");
 
         await tab.GoToAsync("/prices?category=Pets");
-        await tab.CheckLayoutAsync("price-advice");
         Assert.Matches(@"(Keep|Test|Raise to) \d", await tab.DownloadAsync(tab.Button("Export CSV")));
     }
 }

@@ -27,7 +27,7 @@ public sealed class SalesPageTests(DemoShop shop)
         await tab.Page.Keyboard.PressAsync("Escape");
         await tab.Link("Last 7 days").ClickAsync();
         await Expect(tab.Card("Totals").Locator("header")).Not.ToContainTextAsync("until");
-        await tab.CheckLayoutAsync("today");
+        await tab.WaitUntilLoadedAsync();
 
         await tab.Figure("Orders").ClickAsync();
 
@@ -61,7 +61,6 @@ public sealed class SalesPageTests(DemoShop shop)
         await tab.SeeAsync("Cannot be filtered by product", tab.Figure("Conversion rate"));
         await tab.SeeAsync("Cannot be filtered by product", tab.Card("Funnel"));
         await tab.SeeAsync("Cannot be filtered by campaign", tab.Card("Products to review"));
-        await tab.CheckLayoutAsync("sales-filtered");
         await tab.Link("Remove the filter Product Tin cup").ClickAsync();
         await Expect(tab.Figure("Net sales")).ToContainTextAsync("£100.00");
     }

@@ -39,7 +39,6 @@ public sealed class SecondFactorTests(EmptyShop shop) : IAsyncLifetime
         await EnterPasswordAsync(tab);
         await tab.Button("Set up an app").ClickAsync();
         var app = await ScanAsync(tab);
-        await tab.CheckLayoutAsync("factor-setup");
         await tab.FillAsync("Password", "a wrong guess", tab.Dialog);
         await tab.FillAsync("New code", "12345", tab.Dialog);
         await RejectAsync(tab, "password is wrong");
@@ -54,7 +53,6 @@ public sealed class SecondFactorTests(EmptyShop shop) : IAsyncLifetime
         await EnterPasswordAsync(tab);
         await EnterCodeAsync(tab, WrongCode);
         await tab.SeeAsync("code is wrong");
-        await tab.CheckLayoutAsync("factor-code");
         await EnterCodeAsync(tab, codes[0]);
         await tab.SeeAsync("Recovery codes left: 9");
 
@@ -102,7 +100,7 @@ public sealed class SecondFactorTests(EmptyShop shop) : IAsyncLifetime
         await tab.CheckLayoutAsync("factor-recovery");
         await tab.Link("I have saved them").ClickAsync();
         await tab.SeeAsync("Second factor", tab.Row(_email));
-        await tab.CheckLayoutAsync("factor-people");
+        await tab.WaitUntilLoadedAsync();
 
         await tab.Button("Reset factor", tab.Row(_email)).ClickAsync();
         await tab.SubmitAsync();

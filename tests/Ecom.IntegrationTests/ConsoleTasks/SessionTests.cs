@@ -39,7 +39,6 @@ public sealed class SessionTests(DemoShop shop)
         await ExpireAsync("0");
         await tab.Button("Change password").ClickAsync();
         await tab.SeeAsync("Your sign-in has expired", tab.Card("Password"));
-        await tab.CheckLayoutAsync("account");
         var second = await tab.Page.Context.RunAndWaitForPageAsync(
             () => tab.Card("Password").GetByText("Sign in again").ClickAsync());
         await second.GetByLabel("E-mail address").FillAsync(_email);

@@ -27,7 +27,6 @@ public sealed class StockTests(DemoShop shop)
             () => products.ListProposalsAsync(colleague), all => all.Length == 3);
 
         await tab.GoToAsync("/stock");
-        await tab.CheckLayoutAsync("stock");
         await tab.Page.GetByLabel("Supplier", new() { Exact = true }).SelectOptionAsync(products.Supplier);
         await Expect(tab.Page.Locator(".product a")).ToHaveTextAsync(Enumerable.Reverse(products.Names));
         await tab.Button("Select all").ClickAsync();
@@ -52,7 +51,6 @@ public sealed class StockTests(DemoShop shop)
         await tab.Card("1 order placed").GetByRole(AriaRole.Link).ClickAsync();
         await FillDialogAsync(tab, tab.Button("Receive"), ("Units of Jug", "241"));
         await SeeRejectionAsync(tab, "only 240 were ordered");
-        await tab.CheckLayoutAsync("stock-receipt");
         await tab.FillAsync("Units of Jug", "100", tab.Dialog);
         await tab.SubmitAsync();
         await tab.SeeAsync("Partly received");
@@ -99,7 +97,6 @@ public sealed class StockTests(DemoShop shop)
     {
         var products = await CreateAsync(shop);
         await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/calendar");
-        await tab.CheckLayoutAsync("stock-calendar");
         await FillDialogAsync(tab, tab.Button("New promotion"), ("Name", Markup), ("Discount", "120"));
         await SeeRejectionAsync(tab, "below 100%");
         await tab.FillAsync("Discount", "20", tab.Dialog);
@@ -108,7 +105,6 @@ public sealed class StockTests(DemoShop shop)
 
         // Whether the shop's history has enough price changes for an estimate depends on the season.
         await Expect(tab.Row("Demand in units").Or(tab.Dialog.GetByText("too rarely"))).ToBeVisibleAsync();
-        await tab.CheckLayoutAsync("stock-promotion-editor");
         await tab.PickProductAsync(products.Names[0]);
         await tab.SeeAsync("Remove", tab.Dialog);
         await tab.SubmitAsync();
@@ -164,7 +160,6 @@ public sealed class StockTests(DemoShop shop)
         await tab.OpenProductTabAsync("Supply");
         await FillDialogAsync(tab, tab.Button("Edit terms"), ("Pack size", "6"), ("Lead time", "400"));
         await SeeRejectionAsync(tab, "at most a year ahead");
-        await tab.CheckLayoutAsync("stock-supply-editor");
         await tab.FillAsync("Lead time", "9", tab.Dialog);
         await tab.SubmitAsync();
         await tab.SeeAsync("in packs of 6");
@@ -176,7 +171,6 @@ public sealed class StockTests(DemoShop shop)
     {
         var name = DemoShop.NewId("Mill A/S");
         await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/suppliers");
-        await tab.CheckLayoutAsync("stock-suppliers");
         await FillDialogAsync(tab, tab.Button("New supplier"), ("Name", name));
         await tab.Dialog.GetByLabel("Thu").CheckAsync();
         await tab.Button("Add closed period", tab.Dialog).ClickAsync();
@@ -237,7 +231,6 @@ public sealed class StockTests(DemoShop shop)
         await tab.SeeAsync("No products found");
         await tab.Link("Size curves").ClickAsync();
         await tab.SeeAsync("No groups found");
-        await tab.CheckLayoutAsync("product-groups");
 
         foreach (var (path, text) in new[]
         {

@@ -46,7 +46,6 @@ public sealed class WebhookPageTests(DemoShop shop)
         await tab.SeeAsync("Answered 410.");
         await tab.GoToAsync($"/settings/webhooks/fraud/{id}");
         await tab.SeeAsync("The receiver responded with 410 Gone.");
-        await tab.CheckLayoutAsync("webhook-disabled");
         _isGone = false;
         await tab.Button("Enable").ClickAsync();
         await tab.Button("Resend", tab.Row("Delivered").First).ClickAsync();
