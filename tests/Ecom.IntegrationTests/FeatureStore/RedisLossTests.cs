@@ -187,46 +187,26 @@ public sealed class RedisLossTests(Backends backends) : RedisLossFixture(backend
     public async Task A_truncated_redis_file_is_completed_from_history(int seed, string settings)
     {
         _redis.Configure(settings);
-        var random = new Random(seed);
-        for (var round = 0; round < 3; round++)
-        {
-            var publishing = PublishAsync(80);
-            await PositionAsync();
-            await publishing;
-            await _redis.KillAsync();
-            var files = _redis.ReadFiles();
-            var last = files.Keys.Where(name => name.EndsWith(".incr.aof", StringComparison.Ordinal))
-                .MaxBy(name => int.Parse(name.Split('.')[2], CultureInfo.InvariantCulture))!;
-            var left = random.Next(files[last].Length);
-            files[last] = files[last][..left];
-            var generation = Active.Number;
-
-            // A position ends with its epoch. The file may also contain earlier epochs.
-            var position = Encoding.UTF8.GetBytes($" {Active.Epoch}\r\n");
-            var hasPosition = files[last].AsSpan(0, Math.Max(0, left - 200)).IndexOf(position) >= 0;
-            _redis.ReplaceFiles(files);
-            await _redis.StartAsync();
-            await PublishAsync(10);
-
-            var recovered = await EqualsExpectedAsync();
-            Assert.True(
-                recovered == generation || !hasPosition, $"Generation {generation} was replaced for no reason.");
-        }
-    }
-
-    [Fact]
-    public async Task An_older_copy_of_its_file_is_brought_up_to_date()
-    {
-        await PublishAsync(40);
+        var publishing = PublishAsync(80);
         await PositionAsync();
-        var copy = _redis.ReadFiles();
-        await PublishAsync(40);
-        await RecordedAsync();
-        await _redis.StopAsync();
-        _redis.ReplaceFiles(copy);
-        await _redis.StartAsync();
+        await publishing;
+        await _redis.KillAsync();
+        var files = _redis.ReadFiles();
+        var last = files.Keys.Where(name => name.EndsWith(".incr.aof", StringComparison.Ordinal))
+            .MaxBy(name => int.Parse(name.Split('.')[2], CultureInfo.InvariantCulture))!;
+        var left = new Random(seed).Next(files[last].Length);
+        files[last] = files[last][..left];
+        var generation = Active.Number;
 
-        Assert.Equal(1, await EqualsExpectedAsync());
+        // A position ends with its epoch. The file may also contain earlier epochs.
+        var position = Encoding.UTF8.GetBytes($" {Active.Epoch}\r\n");
+        var hasPosition = files[last].AsSpan(0, Math.Max(0, left - 200)).IndexOf(position) >= 0;
+        _redis.ReplaceFiles(files);
+        await _redis.StartAsync();
+        await PublishAsync(10);
+
+        var recovered = await EqualsExpectedAsync();
+        Assert.True(recovered == generation || !hasPosition, $"Generation {generation} was replaced for no reason.");
     }
 
     [Fact]

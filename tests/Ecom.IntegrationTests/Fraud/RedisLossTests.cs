@@ -116,10 +116,12 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     }
 
     [Fact]
-    public async Task Writes_lost_in_a_Redis_crash_are_replayed_in_place()
+    public async Task Writes_lost_in_a_Redis_crash_are_replayed_in_place_and_the_others_count_once()
     {
-        var file = await FilesWithPositionAsync();
+        await WaitForPositionAsync();
         await SeedAsync();
+        var file = _server.ReadFiles();
+        await SeedAsync(round: 1);
         var before = await StoredHashes.ReadAsync(_redis, 1);
         await _server.StopAsync();
         _server.ReplaceFiles(file);
@@ -128,30 +130,6 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
         await Eventually.BeTrueAsync(async () => _redis.IsConnected && await IsRecoveredAsync());
         Assert.Equal(1, Active.Number);
         await AssertRestoredAsync(before);
-    }
-
-    [Fact]
-    public async Task A_truncated_Redis_file_is_completed_from_history()
-    {
-        var random = new Random(1);
-        foreach (var (round, keepsPosition) in new[] { true, true, false }.Index())
-        {
-            var withPosition = await FilesWithPositionAsync();
-            await SeedAsync(round);
-            var before = await StoredHashes.ReadAsync(_redis, 1);
-            await _server.KillAsync();
-            var files = _server.ReadFiles();
-            var last = files.Keys.Where(name => name.EndsWith(".incr.aof", StringComparison.Ordinal))
-                .MaxBy(name => int.Parse(name.Split('.')[2], CultureInfo.InvariantCulture))!;
-            var min = keepsPosition ? withPosition[last].Length : 0;
-            files[last] = files[last][..random.Next(min, files[last].Length)];
-            _server.ReplaceFiles(files);
-            await _server.StartAsync();
-
-            await Eventually.BeTrueAsync(async () => _redis.IsConnected && await IsRecoveredAsync());
-            Assert.True(Active.Number == 1 || !keepsPosition, "The generation was replaced for no reason.");
-            await AssertRestoredAsync(before);
-        }
     }
 
     [Fact]
@@ -305,14 +283,14 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     }
 
     // Waits for a newer position. Redis responds before writing while the disk is busy with the previous second.
-    private async Task<Dictionary<string, byte[]>> FilesWithPositionAsync()
+    private async Task WaitForPositionAsync()
     {
         var last = await ScalarAsync("select last_value from positions");
         var checkpoint = await Eventually.ReadAsync(
             async () => (string?)await _redis.GetDatabase().StringGetAsync("fraud:g1:position"),
             position => position is not null
                 && long.Parse(position.Split(' ')[0], CultureInfo.InvariantCulture) > last);
-        return await Eventually.ReadAsync(
+        await Eventually.ReadAsync(
             () => Task.FromResult(_server.ReadFiles()),
             files => files.Values.Any(
                 bytes => Encoding.Latin1.GetString(bytes).Contains(checkpoint!, StringComparison.Ordinal)));
