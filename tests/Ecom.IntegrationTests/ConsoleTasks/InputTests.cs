@@ -92,16 +92,6 @@ public sealed class InputTests(DemoShop shop)
         await tab.SeeAsync("Control group (%): Must be at most 50.");
     }
 
-    [Fact]
-    public async Task A_rule_with_pounds_but_no_currency_is_rejected()
-    {
-        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules/large_order_from_new_customer?edit=1");
-        await tab.FillAsync("Condition", "amount > 300.50");
-        await tab.Button("Save draft").ClickAsync();
-
-        await tab.SeeAsync("Add the currency: 300.50 GBP.");
-    }
-
     [Theory]
     [InlineData("/stok", "Page not found")]
     [InlineData("/fraud/cases/28", "Page not found")]
