@@ -230,7 +230,8 @@ public sealed class ConsoleTab : IAsyncDisposable
         if (_isReusable && context.Pages.Count == 1 && _shop.Console.IsBaseOf(new Uri(Page.Url))
             && await IsStorageEmptyAsync())
         {
-            await Page.GotoAsync("about:blank");
+            // Unlike about:blank, an address of the console keeps the page's process with its compiled scripts.
+            await Page.GotoAsync("/health/live");
             await context.ClearCookiesAsync();
             _shop.IdlePages.Push(Page);
         }
