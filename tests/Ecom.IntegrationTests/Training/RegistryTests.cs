@@ -76,8 +76,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     public async Task A_rollback_restores_the_previous_champion_and_announces_it()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
-        await training.TrainAsync("popularity");
-        await training.TrainAsync("item-knn");
+        await PromoteVersionsAsync(training, count: 2);
 
         using var back = await training.PostAsync("/v1/models/recommendation/rollback", new { reason = "complaints" });
 
@@ -127,12 +126,8 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     public async Task A_champion_that_was_promoted_again_rolls_back_to_its_predecessor()
     {
         const string Model = "/v1/models/recommendation";
-        await using var training = await TrainingFixture.StartAsync(backends, ("Training:AutoPromote", "false"));
-        foreach (var version in Enumerable.Range(1, 3))
-        {
-            await training.TrainAsync("popularity");
-            (await training.PostAsync($"{Model}/promote", new { version, reason = "newer" })).Dispose();
-        }
+        await using var training = await TrainingFixture.StartAsync(backends);
+        await PromoteVersionsAsync(training, count: 3);
 
         (await training.PostAsync($"{Model}/rollback", new { reason = "complaints" })).Dispose();
         (await training.PostAsync($"{Model}/promote", new { version = 2, reason = "resume" })).Dispose();
@@ -147,10 +142,10 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     public async Task A_failed_rollout_rolls_back_unless_a_person_promoted_since_and_is_never_returned_to()
     {
         const string Model = "/v1/models/recommendation";
-        await using var training = await TrainingFixture.StartAsync(backends, ("Training:AutoPromote", "false"));
+        await using var training = await TrainingFixture.StartAsync(backends);
         foreach (var version in Enumerable.Range(1, 3))
         {
-            await training.TrainAsync("popularity");
+            await StoreVersionAsync(training, version);
             await PromoteAsync(version, immediate: version == 2);
         }
 
@@ -199,7 +194,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         await AssertRejectedAsync("promote", new { version = 1, reason = " " }, HttpStatusCode.BadRequest);
         await AssertRejectedAsync("rollback", new { reason = "x" }, HttpStatusCode.Conflict);
         (await training.PostAsync("/v1/models/recommendation/promote", new { version = 1, reason = "x" })).Dispose();
-        await training.TrainAsync("item-knn");
+        await StoreVersionAsync(training, 2);
         await AssertRejectedAsync("promote", new { version = 1, reason = "x" }, HttpStatusCode.Conflict);
         await AssertRejectedAsync("rollback", new { reason = "x", toVersion = 2 }, HttpStatusCode.Conflict);
         Assert.Equal(1, await training.ChampionAsync());
@@ -215,8 +210,7 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
     public async Task A_damaged_artefact_is_neither_served_nor_promoted()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
-        await training.TrainAsync("popularity");
-        await training.TrainAsync("item-knn");
+        await PromoteVersionsAsync(training, count: 2);
         var file = training.ArtefactFile("recommendation", 1);
         var bytes = await File.ReadAllBytesAsync(file);
         await File.WriteAllBytesAsync(file, bytes[..^1]);
@@ -339,6 +333,33 @@ public sealed class RegistryTests(Backends backends) : IClassFixture<Backends>
         Task WaitForOutcomesAsync(int count) => Eventually.BeTrueAsync(async () =>
             (await training.GetAsync("/v1/models/recommendation")).GetProperty("outcomes").GetArrayLength() == count);
     }
+
+    private static async Task PromoteVersionsAsync(TrainingFixture training, int count)
+    {
+        foreach (var version in Enumerable.Range(1, count))
+        {
+            await StoreVersionAsync(training, version);
+            using var response = await training.PostAsync(
+                "/v1/models/recommendation/promote", new { version, reason = "newer" });
+            response.EnsureSuccessStatusCode();
+        }
+    }
+
+    // Promotions and rollbacks read only the checksum of a file, so they need no training process.
+    private static Task StoreVersionAsync(TrainingFixture training, int version) => training.ExecuteAsync($$"""
+        insert into models values ('recommendation', {{version}})
+        on conflict (name) do update set last_version = excluded.last_version;
+        with run as (
+            insert into runs (run_id, trainer, model, reason, requested_by, options, state, queued_at)
+            values (gen_random_uuid(), 'popularity', 'recommendation', '', '', '{}', 'succeeded', now()) returning *)
+        insert into versions (model, version, trainer, run_id, seed, options, metric, metrics, baselines, passed_gate,
+            verdict, data_set, artefact_file, artefact_bytes, artefact_sha256, trained_at)
+        select model, {{version}}, trainer, run_id, 1, options, '', '{}', '{}', true, '',
+            jsonb_build_object('source', '', 'rows', 1, 'checksum', '', 'from', now(), 'to', now()),
+            'recommendation/{{version}}.bin', 4, encode(sha256('file'), 'hex'), now()
+        from run;
+        insert into artefact_chunks values ('recommendation', {{version}}, 0, 'file')
+        """);
 
     private static ModelOutcomesMeasured Measured(DateTimeOffset from, double rate) => new()
     {

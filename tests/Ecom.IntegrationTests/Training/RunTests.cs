@@ -125,9 +125,9 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     public async Task A_dead_owners_run_is_taken_over_when_its_lease_expires()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
-        await training.TrainAsync("popularity");
         var run = Guid.NewGuid();
         await training.ExecuteAsync($"""
+            insert into models (name) values ('recommendation');
             insert into leases (name, owner, expires_at)
             values ('train:recommendation', 'dead', 'infinity')
             on conflict (name) do update set owner = 'dead', expires_at = 'infinity';
@@ -240,11 +240,12 @@ public sealed class RunTests(Backends backends) : IClassFixture<Backends>
     public async Task Runs_are_listed_by_state_and_page()
     {
         await using var training = await TrainingFixture.StartAsync(backends);
-        training.Interactions = [];
-        foreach (var trainer in new[] { "popularity", "als", "popularity" })
-        {
-            await training.WaitForAsync(await training.StartRunAsync(trainer), "failed");
-        }
+        await training.ExecuteAsync("""
+            insert into models (name) values ('recommendation');
+            insert into runs (run_id, trainer, model, reason, requested_by, options, state, queued_at)
+            select gen_random_uuid(), trainer, 'recommendation', 'manual', 'test', '{}', 'failed', clock_timestamp()
+            from unnest(array['popularity', 'als', 'popularity']) trainer
+            """);
 
         var first = await training.GetAsync("/v1/runs?state=failed&limit=2");
         Assert.Equal(2, first.GetProperty("runs").GetArrayLength());
