@@ -8,11 +8,10 @@ internal static class StartedPrograms
     public const string OptimisationDelay = "DOTNET_TC_CallCountingDelayMs";
 
     /// <summary>
-    /// These processes run for a minute or two, and optimising their methods would take four times as long as running
-    /// them. Tiered compilation is therefore delayed by an hour (milliseconds, in hexadecimal). Long loops are still
-    /// optimised.
+    /// Most of these processes end before optimising their methods would pay off, but a long training run gains from
+    /// it. Optimisation therefore waits until no new method has run for 500 milliseconds (in hexadecimal).
     /// </summary>
     [ModuleInitializer]
     internal static void DelayTieredCompilation() =>
-        Environment.SetEnvironmentVariable(OptimisationDelay, "36EE80");
+        Environment.SetEnvironmentVariable(OptimisationDelay, "1F4");
 }
