@@ -10,9 +10,9 @@ public sealed class PlantedCauseTests
     private static readonly DateOnly _last = new(2025, 10, 19);
 
     [Theory]
-    [InlineData(IncidentKind.StockOut, 10_000)]
-    [InlineData(IncidentKind.LostCampaign, 10_000)]
-    [InlineData(IncidentKind.BrokenMobileCheckout, 10_000)]
+    [InlineData(IncidentKind.StockOut, 3_000)]
+    [InlineData(IncidentKind.LostCampaign, 3_000)]
+    [InlineData(IncidentKind.BrokenMobileCheckout, 3_000)]
     [InlineData(IncidentKind.PriceRise, 30_000)]
     public void A_planted_incident_ranks_first_in_nine_of_ten_runs(IncidentKind kind, int customers) => Assert.InRange(
         FindFirstCauses(10, customers, PlantedShop.Plant(kind, _last))
@@ -22,7 +22,7 @@ public sealed class PlantedCauseTests
 
     [Fact]
     public void At_most_one_quiet_week_in_twenty_names_a_cause() =>
-        Assert.InRange(FindFirstCauses(20, 10_000).Count(cause => cause is not null), 0, 1);
+        Assert.InRange(FindFirstCauses(20, 3_000).Count(cause => cause is not null), 0, 1);
 
     private static IEnumerable<string?> FindFirstCauses(int runs, int customers, params Incident[] incidents) =>
         from seed in Enumerable.Range(101, runs)

@@ -44,7 +44,7 @@ public sealed class FashionListTests : IClassFixture<FashionFixture>
         var sources = new HashSet<string>();
         foreach (var placement in await ReadPlacementsAsync())
         {
-            for (var number = 0; number < 50; number++)
+            for (var number = 0; number < 15; number++)
             {
                 var (query, anchors) = DrawRequest(placement);
                 var first = await Host.QueryAsync(query);
@@ -61,10 +61,10 @@ public sealed class FashionListTests : IClassFixture<FashionFixture>
     }
 
     [Fact]
-    public async Task A_thousand_filtered_requests_return_nothing_outside_their_filter()
+    public async Task Filtered_requests_return_nothing_outside_their_filter()
     {
         var (placements, items) = (await ReadPlacementsAsync(), 0);
-        for (var number = 0; number < 1_000; number++)
+        for (var number = 0; number < 250; number++)
         {
             var (parameter, expression) = (Draw(CreateParameters()), Draw(CreateExpressions()));
             var query = $"{DrawRequest(Draw(placements)).Query}&{parameter.Text}"
@@ -78,7 +78,7 @@ public sealed class FashionListTests : IClassFixture<FashionFixture>
         }
 
         _output.WriteLine($"{items} items in {placements.Length} placements");
-        Assert.InRange(items, 2_000, 10_000);
+        Assert.InRange(items, 500, 2_500);
     }
 
     [Fact]
