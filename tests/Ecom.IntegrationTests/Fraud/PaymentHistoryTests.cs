@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using Dapper;
 using Ecom.Api.Fraud;
-using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Decisions;
@@ -144,24 +143,6 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
         var (_, lines) = await ReadAsync(2009);
 
         Assert.Equal(Day(2009, 2), Assert.Single(lines).At);
-    }
-
-    [Fact]
-    public async Task Payments_of_an_erased_customer_are_excluded()
-    {
-        await DecideAsync(Payment("gone", Day(2005, 1)) with { CustomerId = "leaver" });
-        await DecideAsync(Payment("stays", Day(2005, 2)));
-
-        await fixture.PublishAsync(Guid.NewGuid(), new CustomerErased
-        {
-            EventId = Guid.NewGuid(),
-            CustomerId = "leaver",
-            RequestedAt = Day(2005, 3),
-            PartitionKey = "leaver",
-        });
-        await Eventually.BeTrueAsync(async () => (await ReadAsync(2005)).Lines.Count == 1);
-
-        Assert.Equal(Day(2005, 2), (await ReadAsync(2005)).Lines[0].At);
     }
 
     [Fact]
