@@ -46,11 +46,8 @@ internal sealed class PlantedAssembly : IDisposable
         _types = new(() => new AssemblyLoadContext(name: null, isCollectible: true)
             .LoadFromStream(new MemoryStream(File.ReadAllBytes(_file))).GetTypes());
 
-        // ArchUnitNET caches what it has read by module name.
         var options = new CSharpCompilationOptions(
-            OutputKind.DynamicallyLinkedLibrary,
-            moduleName: $"{project}.{Guid.NewGuid():n}.dll",
-            nullableContextOptions: NullableContextOptions.Enable);
+            OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable);
         var trees = cases.Select((source, i) => CSharpSyntaxTree.ParseText($"namespace {_space}{i};\n{source}"));
         var result = CSharpCompilation
             .Create(project, [CSharpSyntaxTree.ParseText(Usings), .. trees], _references.Value, options)
