@@ -11,10 +11,16 @@ internal static class Repository
     public static IEnumerable<string> FilesBelow(string folder, string pattern = "*") =>
         !Directory.Exists(folder)
             ? []
-            : Directory.EnumerateFiles(folder, pattern, SearchOption.AllDirectories)
+            : FindFiles(folder, pattern)
                 .Select(file => Path.GetRelativePath(folder, file).Replace('\\', '/'))
-                .Where(file => !file.Split('/').Any(IsOutput))
+                .Where(file => !IsOutput(Path.GetFileName(file)))
                 .Order(StringComparer.Ordinal);
+
+    private static IEnumerable<string> FindFiles(string folder, string pattern) =>
+        Directory.EnumerateDirectories(folder)
+            .Where(child => !IsOutput(Path.GetFileName(child)))
+            .SelectMany(child => FindFiles(child, pattern))
+            .Concat(Directory.EnumerateFiles(folder, pattern));
 
     private static bool IsOutput(string part) =>
         part is "artifacts" or "bin" or "obj" or ".git" or ".local" or "TestResults" or "node_modules";

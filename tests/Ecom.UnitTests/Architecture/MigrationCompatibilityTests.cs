@@ -69,19 +69,23 @@ public sealed class MigrationCompatibilityTests
         return [.. FindViolations(tree.Root)];
     }
 
-    private static IEnumerable<string> FindViolations(string root) =>
+    private static IEnumerable<string> FindViolations(string root) => FindViolations(root, ReadCode(root));
+
+    private static IEnumerable<string> FindViolations(string root, ILookup<string, string> sources) =>
         from part in new[] { "services", "shared" }
         from file in Repository.FilesBelow(Path.Combine(root, part), "*.sql")
         let names = file.Split('/')
         where names is [_, "Migrations", _]
             && string.CompareOrdinal(names[2][..3], _exempt.GetValueOrDefault(names[0])) > 0
-        let code = ReadCode(Path.Combine(root, "shared")).Concat(ReadCode(Path.Combine(root, "services", names[0])))
+        let code = sources["shared"].Concat(sources[names[0]])
         from statement in FindUnsafe(File.ReadAllText(Path.Combine(root, part, file)), code)
         select $"{part}/{file}: \"{statement}\" can break or block the previous release. "
             + "See docs/contribute/adding-a-feature.md#write-a-migration.";
 
-    private static IEnumerable<string> ReadCode(string folder) =>
-        Repository.FilesBelow(folder, "*.cs").Select(file => File.ReadAllText(Path.Combine(folder, file)));
+    // Returns the C# sources by the name of their service, or else by their top folder.
+    private static ILookup<string, string> ReadCode(string root) => Repository.FilesBelow(root, "*.cs").ToLookup(
+        file => file.Split('/') is ["services", var service, ..] ? service : file.Split('/')[0],
+        file => File.ReadAllText(Path.Combine(root, file)));
 
     private static IEnumerable<string> FindUnsafe(string script, IEnumerable<string> code)
     {

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -10,7 +11,7 @@ namespace Ecom.UnitTests.Tidy;
 internal sealed record TelemetryName(string Section, string Name, SyntaxNode Node);
 
 /// <summary>Finds the sources, spans and metrics that the code creates.</summary>
-internal static class TelemetryNames
+internal static partial class TelemetryNames
 {
     public const string Sources = "Sources";
     public const string Spans = "Spans";
@@ -18,8 +19,9 @@ internal static class TelemetryNames
 
     public static IReadOnlyList<TelemetryName> Find(IReadOnlyCollection<SourceFile> files)
     {
-        var constants = files.SelectMany(Constants).ToLookup(constant => constant.Name, constant => constant.Value);
-        return [.. files.SelectMany(file => Find(file, constants))];
+        var constants = files.Where(file => file.Text.Contains("const string", StringComparison.Ordinal))
+            .SelectMany(Constants).ToLookup(constant => constant.Name, constant => constant.Value);
+        return [.. files.Where(file => Telemetry().IsMatch(file.Text)).SelectMany(file => Find(file, constants))];
     }
 
     private static IEnumerable<TelemetryName> Find(SourceFile file, ILookup<string, string> constants)
@@ -102,11 +104,15 @@ internal static class TelemetryNames
         node.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.Text;
 
     private static IEnumerable<(string Name, string Value)> Constants(SourceFile file) =>
-        file.Syntax.DescendantNodes().OfType<FieldDeclarationSyntax>()
+        file.Syntax.DescendantNodes(node => node is not BaseMethodDeclarationSyntax).OfType<FieldDeclarationSyntax>()
             .Where(field => field.Modifiers.Any(modifier => modifier.Text == "const"))
             .SelectMany(field => field.Declaration.Variables)
             .Where(variable => variable.Initializer?.Value is LiteralExpressionSyntax { Token.Value: string })
             .Select(variable => (
                 $"{TypeAround(variable)}.{variable.Identifier.Text}",
                 (string)((LiteralExpressionSyntax)variable.Initializer!.Value).Token.Value!));
+
+    // Parsing is slow, and a file without these words creates no name.
+    [GeneratedRegex(@"Counter|Histogram|Gauge|Meter|meters\.Create|Activity|EventSpans")]
+    private static partial Regex Telemetry();
 }
