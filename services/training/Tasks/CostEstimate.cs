@@ -11,17 +11,18 @@ internal sealed class CostEstimate(IReadOnlyList<ModelCost> predictions, long da
 {
     private const double MegabyteBytes = 1_048_576;
 
+    private static readonly Lazy<double> _speed = new(() => MatrixBenchmark.MeasureGigaflops(1) * 1e9);
+
     /// <summary>Reports the predictions and checks them against the memory limit.</summary>
     /// <param name="memoryLimitMegabytes">The memory limit of the training process.</param>
     /// <param name="progress">Receives the report.</param>
     /// <exception cref="TrainingException">A model will not fit in memory. The message explains what to do.</exception>
     public void Report(int memoryLimitMegabytes, TrainingProgress progress)
     {
-        var speed = MatrixBenchmark.MeasureGigaflops(1) * 1e9;
         var fits = predictions.DistinctBy(one => one.Model).Select(one => new PredictedFit
         {
             Model = one.Model,
-            Seconds = Math.Round(one.Cost.TimeAt(speed).TotalSeconds, 2),
+            Seconds = Math.Round(one.Cost.TimeAt(_speed.Value).TotalSeconds, 2),
             Megabytes = Megabytes(one.Cost.Bytes),
         }).ToList();
         progress.ReportCost(fits);
