@@ -16,6 +16,7 @@ public sealed class StockSentenceTests
 
     private static readonly DateOnly _today = new(2027, 1, 1);
 
+    private readonly Dictionary<string, Regex> _patterns = [];
     private readonly Dictionary<string, int> _uses = [];
     private readonly Dictionary<string, string> _contradictions = [];
     private string _text = "";
@@ -94,7 +95,8 @@ public sealed class StockSentenceTests
 
     private void Check(string claim, Func<int[], bool> holds)
     {
-        var match = Regex.Match(_text, claim);
+        _patterns[claim] = _patterns.GetValueOrDefault(claim) ?? new Regex(claim);
+        var match = _patterns[claim].Match(_text);
         _uses[claim] = _uses.GetValueOrDefault(claim) + (match.Success ? 1 : 0);
         if (match.Success && !holds([.. match.Groups.Values.Skip(1).Select(group => Parse(group.Value))]))
         {

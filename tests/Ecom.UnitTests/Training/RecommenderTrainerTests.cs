@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
 using System.Text.Json;
@@ -13,6 +14,8 @@ public sealed class RecommenderTrainerTests
 {
     private static readonly object _smallAls = new { factors = 8, iterations = 5, regularisation = 2 };
 
+    private static readonly ConcurrentDictionary<string, Task<(TrainingResult, byte[])>> _trained = new();
+
     private static object? Small(string trainer) => trainer switch
     {
         "als" => _smallAls,
@@ -26,7 +29,7 @@ public sealed class RecommenderTrainerTests
     [InlineData("blend")]
     public async Task A_personal_trainer_beats_popularity_where_tastes_are_planted(string trainer)
     {
-        var (result, _) = await InProcessTraining.RunAsync(trainer, Planted(), Small(trainer));
+        var (result, _) = await TrainOnceAsync(trainer);
 
         var popularity = result.Baselines["popularity"];
         Assert.True(result.Metrics["ndcg@10"] > 2 * popularity["ndcg@10"]);
@@ -37,7 +40,7 @@ public sealed class RecommenderTrainerTests
     [Fact]
     public async Task The_blend_is_measured_next_to_popularity_and_item_neighbours()
     {
-        var (result, artefact) = await InProcessTraining.RunAsync("blend", Planted(), Small("blend"));
+        var (result, artefact) = await TrainOnceAsync("blend");
 
         Assert.Equal(["item-knn", "popularity"], result.Baselines.Keys.Order());
         Assert.Equal("blend", RecommenderFormat.Read(new MemoryStream(artefact)).Kind);
@@ -52,8 +55,7 @@ public sealed class RecommenderTrainerTests
     {
         var lines = PlantedTastes.Lines();
         var options = Small(trainer);
-        var (first, bytes) = await InProcessTraining.RunAsync(
-            trainer, StubDataSource.With(PlantedTastes.ToBody(lines)), options);
+        var (first, bytes) = await TrainOnceAsync(trainer);
         var (second, bytesOfReversed) = await InProcessTraining.RunAsync(
             trainer, StubDataSource.With(PlantedTastes.ToBody(lines.Reverse())), options, threads: 2);
 
@@ -150,7 +152,7 @@ public sealed class RecommenderTrainerTests
     [Fact]
     public async Task The_tuned_configuration_of_a_blend_is_in_its_result_and_survives_json()
     {
-        var (result, artefact) = await InProcessTraining.RunAsync("blend", Planted(), Small("blend"));
+        var (result, artefact) = await TrainOnceAsync("blend");
 
         var read = InProcessTraining.Json(result.Settled!).Deserialize<TunedConfig>(JsonSerializerOptions.Web)!.Blend!;
         var blend = Assert.IsType<Blend>(RecommenderFormat.Read(new MemoryStream(artefact)));
@@ -239,6 +241,9 @@ public sealed class RecommenderTrainerTests
             (await Assert.ThrowsAsync<TrainingException>(() => InProcessTraining.RunAsync("popularity", store)))
                 .Message;
     }
+
+    private static Task<(TrainingResult Result, byte[] Artefact)> TrainOnceAsync(string trainer) =>
+        _trained.GetOrAdd(trainer, name => InProcessTraining.RunAsync(name, Planted(), Small(name)));
 
     private static DataSource Planted() =>
         StubDataSource.With(PlantedTastes.ToBody(PlantedTastes.Lines()));

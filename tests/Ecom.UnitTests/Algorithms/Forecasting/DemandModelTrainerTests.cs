@@ -14,16 +14,16 @@ public sealed class DemandModelTrainerTests
 
     private static readonly double[] _shop = [.. Enumerable.Repeat(100.0, Days)];
     private static readonly double[][] _products = [.. Enumerable.Range(0, Products).Select(CreateUnits)];
+    private static readonly DemandModel _model = Learn(_products);
 
     [Fact]
     public void The_shared_model_forecasts_each_product_better_than_its_mean()
     {
-        var model = Learn(_products);
         var (error, errorOfMean) = (0.0, 0.0);
         foreach (var units in _products)
         {
             var (known, sold) = (Known(units), units[^Horizon..].Sum());
-            error += Math.Abs(model.GetForecaster(known, Trees)!.Forecast(known.Units, Horizon).Sum() - sold);
+            error += Math.Abs(_model.GetForecaster(known, Trees)!.Forecast(known.Units, Horizon).Sum() - sold);
             errorOfMean += Math.Abs(DemandPlanner.Mean.Forecast(known.Units, Horizon).Sum() - sold);
         }
 
@@ -36,7 +36,7 @@ public sealed class DemandModelTrainerTests
         double[][] otherwise =
             [.. _products.Select(units => (double[])[.. units[..^40], .. units[^40..].Select(sold => 3 * sold)])];
         var product = Known(_products[0]);
-        var learnt = Learn(_products).GetForecaster(product, Trees)!;
+        var learnt = _model.GetForecaster(product, Trees)!;
         var other = Learn(otherwise).GetForecaster(product, Trees)!;
         var past = _products[0][..^60];
 
@@ -49,7 +49,7 @@ public sealed class DemandModelTrainerTests
     {
         Assert.Equal("shop-share", Learn(_products[..100]).GetForecaster(Known(_products[0]), Trees)!.Name);
         Assert.Null(Learn(_products[..19]).GetForecaster(Known(_products[0])));
-        Assert.Null(Learn(_products).GetForecaster(Known(new double[41 + Horizon])));
+        Assert.Null(_model.GetForecaster(Known(new double[41 + Horizon])));
     }
 
     [Fact]

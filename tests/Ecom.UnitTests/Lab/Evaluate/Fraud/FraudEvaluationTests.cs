@@ -6,7 +6,7 @@ namespace Ecom.UnitTests.Lab.Evaluate.Fraud;
 public sealed class FraudEvaluationTests
 {
     private static readonly TransactionFile _file = GivenPayments.Generate();
-    private static readonly FraudOptions _options = new() { Transactions = "given", Threads = 2, Seed = 1 };
+    private static readonly FraudOptions _options = new() { Transactions = "given", Threads = 1, Seed = 1 };
     private static readonly PaymentMatrix _matrix = Replay(_file);
     private static readonly int _firstDay = _file.GetDay(0) + 72;
 
@@ -40,9 +40,11 @@ public sealed class FraudEvaluationTests
             Amounts = [.. _file.Amounts.Select((amount, at) => at < tomorrow ? amount : 3 * amount)],
         };
 
-        Assert.Equal(Scores(_file, _matrix), Scores(rewritten, Replay(rewritten)));
+        var scores = Scores(_file, _matrix);
+
+        Assert.Equal(scores, Scores(rewritten, Replay(rewritten)));
         Assert.NotEqual(
-            Scores(_file, _matrix),
+            scores,
             Scores(_file with { Frauds = [.. _file.Frauds.Select((fraud, at) => fraud != (at == 5_000))] }, _matrix));
 
         double[] Scores(TransactionFile file, PaymentMatrix matrix)
