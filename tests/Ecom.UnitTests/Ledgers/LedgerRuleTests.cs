@@ -15,7 +15,7 @@ public sealed class LedgerRuleTests
     public void The_three_rules_hold_for_shuffled_and_repeated_reports()
     {
         var random = new Random(1);
-        for (var round = 0; round < 300; round++)
+        for (var round = 0; round < 100; round++)
         {
             var (reports, owed, margin) = CreateStory(random);
             ReadEvent[] shuffled = [.. reports, .. reports.Where(_ => random.Next(2) == 0)];

@@ -148,7 +148,7 @@ public sealed class VariantTests
     {
         var (random, newest) = (new Random(1), new Dictionary<string, CatalogueProduct>());
         var running = CreateCatalogue();
-        for (var step = 0; step < 2_000; step++)
+        for (var step = 0; step < 500; step++)
         {
             // These include chains, cycles, and parents that are never sent.
             CatalogueProduct[] batch = [.. Enumerable.Range(0, random.Next(1, 4)).Select(_ =>

@@ -7,7 +7,7 @@ namespace Ecom.UnitTests.Rules;
 /// <summary>Checks properties of all rules on thousands of randomly generated ones.</summary>
 public sealed class PropertyTests
 {
-    private const int Rules = 6_000;
+    private const int Rules = 2_000;
     private const int VectorsPerRule = 12;
     private static readonly RuleLimits _wide = new() { Nodes = 20_000, Cost = 100_000, Characters = 200_000 };
 

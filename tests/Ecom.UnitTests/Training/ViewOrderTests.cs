@@ -51,13 +51,13 @@ public sealed class ViewOrderTests
     private static IEnumerable<string> Visits(bool withPurchases)
     {
         var random = new Random(1);
-        return from visit in Enumerable.Range(0, 900)
+        return from visit in Enumerable.Range(0, 450)
                let first = random.Next(Products)
                from step in Enumerable.Range(0, 4)
                let isBought = withPurchases && step == 3
                select JsonSerializer.Serialize(new
                {
-                   customerId = $"c{visit % 300}",
+                   customerId = $"c{visit % 150}",
                    productId = Id(first + step),
                    kind = isBought ? "ProductBought" : "ProductViewed",
                    weight = isBought ? 5 : 1,

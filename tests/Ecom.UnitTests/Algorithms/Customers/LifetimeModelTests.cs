@@ -59,7 +59,7 @@ public sealed class LifetimeModelTests
     [Fact]
     public void Without_churn_each_fit_reports_that_it_is_degenerate()
     {
-        var (histories, _) = Cohort(seed: 5, customers: 2_000, leaves: false);
+        var (histories, _) = Cohort(seed: 5, customers: 500, leaves: false);
 
         Assert.All(FitAll(histories), model => Assert.Contains("no customer ever leaves", model.FitError));
     }

@@ -9,11 +9,13 @@ namespace Ecom.UnitTests.Algorithms.Forecasting;
 public sealed class OfferLearningTests
 {
     private const string Trees = "boosted-mean";
-    private const int Products = 400;
     private const int Days = 200;
     private const int Horizon = 28;
     private const int EvaluatedDays = 14;
     private const int Cycle = 70;
+
+    // Each product gives 21 examples, and trees need 5,000.
+    private const int Products = 250;
 
     private static readonly DateOnly _first = new(2026, 1, 1);
     private static readonly double[] _shop = [.. Enumerable.Repeat(100.0, Days)];

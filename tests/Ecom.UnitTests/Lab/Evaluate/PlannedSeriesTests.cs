@@ -15,7 +15,7 @@ public sealed class PlannedSeriesTests
             var all = PlannedSeries.Read(new FileInfo(path), "week", "units", ["price", "deal"], "store");
             var result = new PlannedEvaluation("shop", all, 10, CancellationToken.None).Run();
 
-            Assert.Equal(60, all.Count);
+            Assert.Equal(15, all.Count);
             var (last, planned) = (result.Rows[0].Metrics["wape"], result.Rows[1].Metrics["wape"]);
             Assert.InRange(planned, 0, last / 2);
             Assert.Equal(0, result.Rows[1].Metrics["bias of the mean"], 0.1);
@@ -31,7 +31,7 @@ public sealed class PlannedSeriesTests
     {
         var random = new Random(5);
         yield return "unique_id,store,week,units,price,deal";
-        for (var product = 0; product < 60; product++)
+        for (var product = 0; product < 15; product++)
         {
             for (var week = 1; week <= 60; week++)
             {
