@@ -3,6 +3,7 @@ using Ecom.Algorithms.Pricing;
 
 namespace Ecom.UnitTests.Algorithms;
 
+[Trait("Category", "Slow")]
 public sealed class PriceResponseTrainerTests
 {
     private const int Days = 336;

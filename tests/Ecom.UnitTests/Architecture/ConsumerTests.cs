@@ -29,6 +29,7 @@ public sealed class ConsumerTests
         Guard.Holds(Nonexistent(ServiceTypes.InServices, Repository.Read("docs/reference/api.md")));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_consumer_of_another_shape_is_caught()
     {
         (string Source, string Because)[] cases =
@@ -52,6 +53,7 @@ public sealed class ConsumerTests
     [InlineData("| `Orders.OrderPlaced` | ingestion | training, fraud | x |", 0)]
     [InlineData("| `Orders.OrderPlaced` | fraud | training | x |", 1)]
     [InlineData("", 1)]
+    [Trait("Category", "Slow")]
     public void A_consumer_that_the_page_does_not_name_is_caught(string row, int violations)
     {
         using var planted = new PlantedAssembly(
@@ -63,6 +65,7 @@ public sealed class ConsumerTests
     [InlineData("| `Orders.OrderPlaced` | ingestion | fraud | x |", 0)]
     [InlineData("| `Orders.OrderPlaced` | ingestion | fraud, training | x |", 1)]
     [InlineData("| `Orders.OrderRefunded` | ingestion | fraud | x |", 1)]
+    [Trait("Category", "Slow")]
     public void A_consumer_that_only_the_page_names_is_caught(string row, int violations)
     {
         using var planted = new PlantedAssembly(

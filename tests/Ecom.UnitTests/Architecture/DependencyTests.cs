@@ -16,15 +16,19 @@ public sealed partial class DependencyTests
     ];
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Algorithms_and_rules_are_pure() => Guard.Holds(Impure(TypeUses.All));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Only_storage_code_uses_the_stores() => Guard.Holds(StoresSeen(TypeUses.All));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Only_edge_code_uses_the_bus() => Guard.Holds(BusSeen(TypeUses.All));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void An_impure_algorithm_is_caught()
     {
         string[] members =
@@ -39,12 +43,14 @@ public sealed partial class DependencyTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void An_algorithm_may_read_and_write_a_stream() =>
         Assert.All(
             Planted("Ecom.Algorithms", "Planted", ["void M(System.IO.Stream stream) => stream.WriteByte(1);"]),
             uses => Assert.Empty(Impure(uses)));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_store_used_outside_storage_is_caught_and_inside_it_passes()
     {
         string[] members =

@@ -53,6 +53,7 @@ public sealed class FolderTests
     };
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Folders_use_only_lower_layers() => Guard.Holds(FindUpwardUses(TypeUses.All));
 
     [Theory]

@@ -27,6 +27,7 @@ public sealed class MigrationCompatibilityTests
     };
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void New_migrations_let_the_previous_release_run() => Guard.Holds(FindViolations(Repository.Root));
 
     [Theory]

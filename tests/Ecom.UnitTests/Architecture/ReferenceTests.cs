@@ -9,6 +9,7 @@ public sealed class ReferenceTests
     public void Project_files_follow_the_reference_table() => Guard.Holds(InProjectFiles(Repository.Root));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Compiled_code_follows_the_reference_table() => Guard.Holds(InCode(TypeUses.All));
 
     [Fact]
@@ -44,6 +45,7 @@ public sealed class ReferenceTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_forbidden_use_in_compiled_code_is_caught()
     {
         const string Source = """

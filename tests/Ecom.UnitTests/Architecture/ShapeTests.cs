@@ -14,6 +14,7 @@ public sealed class ShapeTests
         Guard.Holds(typeof(OrderPlaced).Assembly.GetTypes().Where(IsWritten).SelectMany(NoContract));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_contract_of_another_shape_is_caught()
     {
         (string Source, string Because)[] cases =
@@ -36,6 +37,7 @@ public sealed class ShapeTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_valid_contract_passes()
     {
         const string Source = """

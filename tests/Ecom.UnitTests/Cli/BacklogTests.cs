@@ -33,6 +33,7 @@ public sealed class BacklogTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task Waiting_reports_rebuilds_and_unresponsive_services()
     {
         await using var system = new ScriptedSystem { Checks = [new { name = "rebuild", description = "5 of 9." }] };

@@ -6,6 +6,7 @@ using Ecom.Testing;
 namespace Ecom.UnitTests.Cli;
 
 /// <summary>Runs <c>./ecom</c> in a tree whose build only records what it was asked to build.</summary>
+[Trait("Category", "Slow")]
 public sealed class EntryScriptTests : IDisposable
 {
     private readonly PlantedTree _tree = new PlantedTree()

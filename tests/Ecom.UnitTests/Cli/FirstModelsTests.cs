@@ -5,6 +5,7 @@ using static Ecom.UnitTests.Cli.ScriptedSystem;
 namespace Ecom.UnitTests.Cli;
 
 /// <summary>Tests the first training after an import when training or another service fails.</summary>
+[Trait("Category", "Slow")]
 public sealed class FirstModelsTests : IAsyncLifetime
 {
     private const string Trees = "fraud-trees";

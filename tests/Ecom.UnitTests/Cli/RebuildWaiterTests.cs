@@ -3,6 +3,7 @@ using Ecom.Cli.Demo;
 
 namespace Ecom.UnitTests.Cli;
 
+[Trait("Category", "Slow")]
 public sealed class RebuildWaiterTests
 {
     private readonly List<string> _lines = [];

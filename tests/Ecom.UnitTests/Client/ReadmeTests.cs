@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis.CSharp;
 namespace Ecom.UnitTests.Client;
 
 /// <summary>The examples in the documentation compile unchanged in a new console program.</summary>
+[Trait("Category", "Slow")]
 public sealed partial class ReadmeTests
 {
     // The implicit usings of a new SDK project.

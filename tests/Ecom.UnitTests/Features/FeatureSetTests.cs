@@ -186,6 +186,7 @@ public sealed class FeatureSetTests
     [Theory]
     [InlineData(Tiling.Plain)]
     [InlineData(Tiling.Graded)]
+    [Trait("Category", "Slow")]
     public void Leaving_old_tiles_out_changes_no_value_and_no_comparison(Tiling tiling)
     {
         TimeSpan[] windows = [TimeSpan.FromMinutes(10), TimeSpan.FromDays(2), TimeSpan.FromDays(30), new(90, 0, 0, 0)];

@@ -146,10 +146,12 @@ public sealed class PaymentRiskTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Served_vectors_equal_replayed_ones_under_interleaved_triple_delivery() =>
         Assert.Equal(0, Differing((messages, at) => [messages[at], messages[Math.Max(0, at - 1)], messages[at]]));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void One_lost_message_would_be_detected() =>
         Assert.True(Differing((messages, at) => at == 50 ? [] : [messages[at]]) > 0);
 

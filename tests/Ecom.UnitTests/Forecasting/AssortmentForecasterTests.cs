@@ -144,6 +144,7 @@ public sealed class AssortmentForecasterTests
     [Theory]
     [InlineData(0)]
     [InlineData(120)]
+    [Trait("Category", "Slow")]
     public async Task A_successor_keeps_the_season_of_its_predecessor(int days)
     {
         var old = Sell("old", back => back < days ? 0 : _origin.AddDays(-back).Month == 2 ? 50 : 10, true, 800)

@@ -20,6 +20,7 @@ public sealed class DemandForecasterTests
     private readonly DemandForecaster _forecaster = new(Options.Create(new ForecastingOptions()));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void No_plain_mean_is_better_and_the_reorder_point_meets_the_service_level()
     {
         var (error, errorOfMean, demand, cases, soldOut) = (0.0, 0.0, 0.0, 0, 0);

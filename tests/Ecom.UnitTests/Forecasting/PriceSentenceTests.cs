@@ -12,6 +12,7 @@ using Ecom.Forecasting.Reorders;
 namespace Ecom.UnitTests.Forecasting;
 
 /// <summary>Whatever a generated sentence claims also holds for the figures beside it.</summary>
+[Trait("Category", "Slow")]
 public sealed class PriceSentenceTests
 {
     private static readonly DateOnly _today = new(2027, 3, 1);

@@ -25,6 +25,7 @@ public sealed class PriceTestEvaluatorTests(ITestOutputHelper output)
     [InlineData(10, 0.07, 168)]
     [InlineData(50, 0.2, 168)]
     [InlineData(10, 0.2, 0)]
+    [Trait("Category", "Slow")]
     public void Without_an_effect_on_profit_about_one_test_in_twenty_concludes(double daily, double noise, int history)
     {
         var share = GetShare(() =>
@@ -34,6 +35,7 @@ public sealed class PriceTestEvaluatorTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_proposed_test_has_its_stated_power()
     {
         var design = PriceTestDesign.Propose(2000, 1000, 10, 1, -1);

@@ -9,6 +9,7 @@ using Ecom.Forecasting.Reorders;
 namespace Ecom.UnitTests.Forecasting;
 
 /// <summary>Reads the claims out of the sentences about random products, and checks them against the days.</summary>
+[Trait("Category", "Slow")]
 public sealed class StockSentenceTests
 {
     private const string Number = @"([\d,]*\d|[Nn]one)";

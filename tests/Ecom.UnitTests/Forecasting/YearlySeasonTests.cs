@@ -4,6 +4,7 @@ using Ecom.Forecasting.Events;
 
 namespace Ecom.UnitTests.Forecasting;
 
+[Trait("Category", "Slow")]
 public sealed class YearlySeasonTests
 {
     private static readonly DateOnly _origin = new(2025, 10, 27);

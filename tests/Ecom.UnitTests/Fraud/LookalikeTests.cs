@@ -181,6 +181,7 @@ public sealed class LookalikeTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void An_attack_that_nobody_reviews_is_held_as_early_in_its_fourth_week_as_in_its_first()
     {
         var devices = Enumerable.Range(0, 200).Select(device => Pay(

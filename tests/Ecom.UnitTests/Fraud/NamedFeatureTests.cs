@@ -40,6 +40,7 @@ public sealed class NamedFeatureTests
     };
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void The_default_rules_give_the_points_of_the_released_formulas()
     {
         var released = JsonSerializer.Deserialize<Dictionary<string, RuleOptions>>(

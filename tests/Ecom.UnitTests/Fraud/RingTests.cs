@@ -12,6 +12,7 @@ public sealed class RingTests
     [InlineData(1, 50, 200)]
     [InlineData(2, 3, 200)]
     [InlineData(3, 6, 12)]
+    [Trait("Category", "Slow")]
     public void Rings_are_the_components_that_a_recomputation_finds(int seed, int maxPerLink, int max)
     {
         var options = new RingOptions

@@ -212,6 +212,7 @@ public sealed class RuleSetTests
             Facts((feature, value), ("customer_fraud_age_days", 32), ("mailbox_fraud_age_days", 32))).Decision);
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_stored_set_of_an_earlier_release_evaluates_as_it_did()
     {
         var rules = RuleSet.FromJson(Repository.Read("tests/Ecom.UnitTests/Fraud/released-rules.json"))!;

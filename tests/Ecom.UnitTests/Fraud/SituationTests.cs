@@ -19,6 +19,7 @@ public sealed class SituationTests
     [InlineData(false, false)]
     [InlineData(true, false)]
     [InlineData(false, true)]
+    [Trait("Category", "Slow")]
     public async Task No_hard_customer_is_blocked_and_every_hard_attack_is_caught_by_its_fifth_payment(
         bool stepUp, bool withModel)
     {

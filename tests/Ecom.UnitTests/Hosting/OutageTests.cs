@@ -15,6 +15,7 @@ public sealed class OutageTests : ILogger
     private readonly ConcurrentQueue<string> _lines = [];
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_polling_cache_logs_its_failure_once_and_its_recovery_once()
     {
         using var cache = new Flaky(this, [false, true, true, true, false, false, true]);
@@ -28,6 +29,7 @@ public sealed class OutageTests : ILogger
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_polling_cache_whose_first_read_hangs_logs_it_and_lets_the_service_start()
     {
         using var cache = new Flaky(this, []);

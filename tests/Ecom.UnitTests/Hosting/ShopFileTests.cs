@@ -8,6 +8,7 @@ using Microsoft.Extensions.Options;
 
 namespace Ecom.UnitTests.Hosting;
 
+[Trait("Category", "Slow")]
 public sealed class ShopFileTests : IDisposable
 {
     private readonly string _path = Path.GetTempFileName();

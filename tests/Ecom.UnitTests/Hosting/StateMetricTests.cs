@@ -25,6 +25,7 @@ public sealed class StateMetricTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_queue_that_cannot_be_read_does_not_keep_its_old_length()
     {
         await using var app = await StartAsync();

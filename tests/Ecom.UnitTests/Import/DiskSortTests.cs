@@ -25,6 +25,7 @@ public sealed class DiskSortTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Rows_and_events_keep_their_source_file_on_disk_when_there_are_365_files()
     {
         using var files = new ShopFiles();

@@ -95,6 +95,7 @@ public sealed class ProofTests : IDisposable
     [InlineData("xa,xb,xc,xd,xe,xf,xg,xh", "")]
     [InlineData("xa,xb,xc,xd,xe,xf,xg,xh", "linePrice subtotal")]
     [InlineData("xa,xb,xc,xd,xe,xf,xg,xh", "price subtotal total")]
+    [Trait("Category", "Slow")]
     public void Every_swap_or_shift_of_columns_that_changes_a_figure_is_caught(string header, string unread)
     {
         string[] fields = ["quantity", "price", "linePrice", "discount", "shipping", "tax", "subtotal", "total"];

@@ -114,6 +114,7 @@ public sealed partial class ProposalTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void An_unknown_status_is_asked_even_far_down_the_file()
     {
         var file = Write("Txn,Day,SKU,Qty,Price,Status\n" + string.Concat(

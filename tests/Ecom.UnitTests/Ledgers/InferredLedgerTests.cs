@@ -103,6 +103,7 @@ public sealed class InferredLedgerTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Refunds_that_add_up_to_an_order_leave_nothing_at_any_exchange_rate()
     {
         var random = new Random(1);

@@ -12,6 +12,7 @@ public sealed class LedgerRuleTests
     private const string Sold = "2 lamp 1 0 10000 1900";
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void The_three_rules_hold_for_shuffled_and_repeated_reports()
     {
         var random = new Random(1);

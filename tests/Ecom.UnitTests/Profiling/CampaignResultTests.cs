@@ -19,6 +19,7 @@ public sealed class CampaignResultTests(ITestOutputHelper output)
     [InlineData(3_000, 0.1, 0.02, 2)]
     [InlineData(20_000, 0.02, 0.02, 2)]
     [InlineData(100_000, 0.1, 0.01, 1)]
+    [Trait("Category", "Slow")]
     public void At_most_one_in_twenty_campaigns_without_effect_reports_one(
         int size, double share, double rate, double spread)
     {
@@ -33,6 +34,7 @@ public sealed class CampaignResultTests(ITestOutputHelper output)
     [InlineData(0.1, 0.03, 0.5)]
     [InlineData(0.5, 0.02, 1)]
     [InlineData(0.2, 0.3, 0.2)]
+    [Trait("Category", "Slow")]
     public void An_audience_of_the_advised_size_shows_the_effect_and_its_intervals_contain_it(
         double share, double rate, double lift)
     {

@@ -74,6 +74,7 @@ public sealed class ServedRulesTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Segments_share_the_limit_of_one_list()
     {
         // So many products in a basket that each segment alone would have tens of thousands of rules.

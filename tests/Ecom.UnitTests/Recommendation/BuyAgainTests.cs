@@ -42,6 +42,7 @@ public sealed class BuyAgainTests
 
     [Theory]
     [InlineData(2, 1000, 120)]
+    [Trait("Category", "Slow")]
     public void Regulars_of_the_fashion_shop_are_due_and_clothes_are_not_consumables(int seed, int customers, int days)
     {
         var options = new FashionOptions { Seed = seed, Customers = customers, Days = days };

@@ -19,6 +19,7 @@ public sealed class RolloutAnalysisTests(ITestOutputHelper output)
     [InlineData(0.2, 0.2)]
     [InlineData(0.05, 0.5)]
     [InlineData(0.5, 0.2)]
+    [Trait("Category", "Slow")]
     public void An_equally_good_version_is_rolled_back_within_the_false_alarm_rate(double share, double lossToDetect)
     {
         var ends = Simulate(_default with { Share = share, LossToDetect = lossToDetect }, loss: 0);
@@ -27,6 +28,7 @@ public sealed class RolloutAnalysisTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void The_loss_to_detect_is_found_with_the_required_traffic_and_rarely_passes()
     {
         var required = RolloutAnalysis.GetRequiredClicked(0.2, 0.2);

@@ -12,6 +12,7 @@ public sealed class PropertyTests
     private static readonly RuleLimits _wide = new() { Nodes = 20_000, Cost = 100_000, Characters = 200_000 };
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void The_evaluator_agrees_with_the_reference_evaluator()
     {
         var language = new RuleLanguage(Vector.Schema, _wide);

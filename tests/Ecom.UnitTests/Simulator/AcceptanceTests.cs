@@ -7,6 +7,7 @@ using Read = Ecom.UnitTests.Ingestion.Read;
 namespace Ecom.UnitTests.Simulator;
 
 /// <summary>Ingestion accepts everything that the simulator sends.</summary>
+[Trait("Category", "Slow")]
 public sealed class AcceptanceTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using Ecom.Simulator.Fashion;
 namespace Ecom.UnitTests.Simulator;
 
 /// <summary>Compares a week that has an incident with the same week without it.</summary>
+[Trait("Category", "Slow")]
 public sealed class FashionIncidentTests
 {
     private static readonly DateOnly _from = new(2025, 10, 13);

@@ -4,6 +4,7 @@ using Ecom.Simulator.Fashion;
 
 namespace Ecom.UnitTests.Simulator;
 
+[Trait("Category", "Slow")]
 public sealed class FashionShopTests
 {
     private static readonly DateOnly _last = new(2026, 2, 28);

@@ -5,6 +5,7 @@ using Ecom.Simulator;
 namespace Ecom.UnitTests.Simulator;
 
 /// <summary>The demo's shop is believable on any date and with any seed.</summary>
+[Trait("Category", "Slow")]
 public sealed class GrowingShopTests
 {
     [Theory]

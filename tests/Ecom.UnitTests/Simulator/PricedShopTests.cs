@@ -2,6 +2,7 @@ using Ecom.Simulator;
 
 namespace Ecom.UnitTests.Simulator;
 
+[Trait("Category", "Slow")]
 public sealed class PricedShopTests
 {
     private static readonly DateOnly _last = new(2026, 6, 30);

@@ -3,6 +3,7 @@ using Ecom.Simulator;
 
 namespace Ecom.UnitTests.Simulator;
 
+[Trait("Category", "Slow")]
 public sealed class ShopSimulatorTests
 {
     private static readonly DateTimeOffset _end = new(2026, 6, 3, 12, 0, 0, TimeSpan.Zero);

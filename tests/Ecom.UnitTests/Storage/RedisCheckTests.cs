@@ -6,6 +6,7 @@ using StackExchange.Redis;
 
 namespace Ecom.UnitTests.Storage;
 
+[Trait("Category", "Slow")]
 public sealed class RedisCheckTests
 {
     [Fact]

@@ -12,6 +12,7 @@ public sealed partial class MachineTraceTests
     ];
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void No_file_names_a_path_of_a_machine_or_a_package_registry() => Guard.Holds(Violations(Repository.Root));
 
     // Assembled here, so that this file does not contain what it forbids.

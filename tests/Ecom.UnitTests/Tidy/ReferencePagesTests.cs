@@ -6,6 +6,7 @@ namespace Ecom.UnitTests.Tidy;
 /// The reference pages match the code. A table below <c>&lt;!-- generated: a, b --&gt;</c> has the rows whose names
 /// start with a or b, unless another table has a longer prefix for them.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed partial class ReferencePagesTests
 {
     private const string Update = "ECOM_UPDATE_DOCS";

@@ -10,6 +10,7 @@ public sealed class ColdProductTests
     private const int ProductsPerTaste = 12;
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_product_without_interactions_is_recommended_to_buyers_of_similar_products()
     {
         CatalogueProduct[] catalogue =

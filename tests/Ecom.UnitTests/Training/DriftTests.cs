@@ -7,6 +7,7 @@ using static Ecom.UnitTests.Training.FashionFeed;
 
 namespace Ecom.UnitTests.Training;
 
+[Trait("Category", "Slow")]
 public sealed class DriftTests
 {
     private static readonly DateTimeOffset _cut = End.AddDays(-7);

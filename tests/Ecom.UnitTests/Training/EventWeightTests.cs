@@ -4,6 +4,7 @@ using Ecom.Training.Data;
 
 namespace Ecom.UnitTests.Training;
 
+[Trait("Category", "Slow")]
 public sealed class EventWeightTests
 {
     [Theory]

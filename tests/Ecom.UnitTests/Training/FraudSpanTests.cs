@@ -8,6 +8,7 @@ using Ecom.Training.Tasks;
 namespace Ecom.UnitTests.Training;
 
 /// <summary>Small shops have few frauds in any two weeks.</summary>
+[Trait("Category", "Slow")]
 public sealed class FraudSpanTests
 {
     [Fact]

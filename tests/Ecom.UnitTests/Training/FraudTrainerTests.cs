@@ -7,6 +7,7 @@ using Ecom.Training.Tasks;
 
 namespace Ecom.UnitTests.Training;
 
+[Trait("Category", "Slow")]
 public sealed class FraudTrainerTests
 {
     private static readonly object _quick = new { trees = 40, leaves = 8 };

@@ -90,6 +90,7 @@ public sealed class GateTests
     [InlineData(ReplayRow.MinVisitors, 0.1)]
     [InlineData(ReplayRow.MinVisitors, 0.5)]
     [InlineData(300, 0.3)]
+    [Trait("Category", "Slow")]
     public void An_equally_good_model_is_promoted_in_at_most_one_run_of_forty(int visitors, double hitRate)
     {
         const int Runs = 10_000;

@@ -7,6 +7,7 @@ using Ecom.Training.Trainers;
 namespace Ecom.UnitTests.Training;
 
 /// <summary>Uses a shop whose customers visit a few weeks before they order.</summary>
+[Trait("Category", "Slow")]
 public sealed class PurchasesTrainerTests
 {
     private static readonly DateTimeOffset _end = new(2026, 11, 1, 0, 0, 0, TimeSpan.Zero);

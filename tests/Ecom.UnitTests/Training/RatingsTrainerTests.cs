@@ -7,6 +7,7 @@ using Ecom.Training.Tasks;
 
 namespace Ecom.UnitTests.Training;
 
+[Trait("Category", "Slow")]
 public sealed class RatingsTrainerTests
 {
     private const int Products = 40;

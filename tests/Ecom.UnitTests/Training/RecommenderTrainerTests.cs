@@ -10,6 +10,7 @@ using Ecom.Training.Tasks;
 
 namespace Ecom.UnitTests.Training;
 
+[Trait("Category", "Slow")]
 public sealed class RecommenderTrainerTests
 {
     private static readonly object _smallAls = new { factors = 8, iterations = 5, regularisation = 2 };

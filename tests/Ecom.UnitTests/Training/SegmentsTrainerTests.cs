@@ -8,6 +8,7 @@ using Ecom.Training.Trainers;
 
 namespace Ecom.UnitTests.Training;
 
+[Trait("Category", "Slow")]
 public sealed class SegmentsTrainerTests
 {
     private static readonly object _quick = new { restarts = 3, most = 5 };

@@ -7,6 +7,7 @@ using Ecom.Testing;
 namespace Ecom.UnitTests.Training;
 
 /// <summary>Follows the order of views from the training data to the list that is stored for a visitor.</summary>
+[Trait("Category", "Slow")]
 public sealed class ViewOrderTests
 {
     private const int Products = 40;

@@ -2,6 +2,7 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.UnitTests.Algorithms.Classification;
 
+[Trait("Category", "Slow")]
 public sealed class FastTreeBoostingTests
 {
     private static readonly float[] _rows =

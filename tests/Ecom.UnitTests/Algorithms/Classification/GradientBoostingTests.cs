@@ -4,6 +4,7 @@ using Ecom.Algorithms.Trees;
 
 namespace Ecom.UnitTests.Algorithms.Classification;
 
+[Trait("Category", "Slow")]
 public sealed class GradientBoostingTests
 {
     private const int Features = 3;

@@ -4,6 +4,7 @@ using Ecom.Lab.Evaluate.Customers;
 
 namespace Ecom.UnitTests.Algorithms.Clusters;
 
+[Trait("Category", "Slow")]
 public sealed class ClusterTrainerTests
 {
     private static readonly OrderedProduct[] _products =

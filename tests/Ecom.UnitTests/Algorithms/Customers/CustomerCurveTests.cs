@@ -6,6 +6,7 @@ using Ecom.Profiling.Predictions;
 namespace Ecom.UnitTests.Algorithms.Customers;
 
 /// <summary>Uses shops whose customers order for about 50.00, each at their own rate, until they leave.</summary>
+[Trait("Category", "Slow")]
 public sealed class CustomerCurveTests
 {
     private const long Day = 86_400_000;

@@ -6,6 +6,7 @@ namespace Ecom.UnitTests.Algorithms.Customers;
 /// <summary>
 /// Uses a shop in which a third of the customers spend 100 about every 20 days, and the others buy once a year.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class CustomerModelTests
 {
     private const long Day = 86_400_000;

@@ -2,6 +2,7 @@ using Ecom.Algorithms.Customers;
 
 namespace Ecom.UnitTests.Algorithms.Customers;
 
+[Trait("Category", "Slow")]
 public sealed class FirstOrderModelTests
 {
     private const long Day = 86_400_000;

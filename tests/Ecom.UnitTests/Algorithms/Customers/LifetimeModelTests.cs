@@ -44,6 +44,7 @@ public sealed class LifetimeModelTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_fit_predicts_the_later_purchases_of_a_cohort()
     {
         var (histories, later) = Cohort(seed: 5, customers: 4_000, leaves: true);
@@ -57,6 +58,7 @@ public sealed class LifetimeModelTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Without_churn_each_fit_reports_that_it_is_degenerate()
     {
         var (histories, _) = Cohort(seed: 5, customers: 500, leaves: false);

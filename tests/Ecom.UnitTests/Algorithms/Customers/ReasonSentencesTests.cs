@@ -42,6 +42,7 @@ public sealed class ReasonSentencesTests
         Explain([80, 75, 70], [], [0, 1]).Select(one => one.Text));
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Every_customer_gets_grammatical_sentences_on_different_subjects() =>
         Gen.Select(Gen.Int[-1, 200].Array[1, 6], Gen.Int[0, 40].Array[0, 4], Gen.Double[-1, 1].Array[0, 5])
             .Sample(

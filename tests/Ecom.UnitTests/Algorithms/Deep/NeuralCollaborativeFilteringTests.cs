@@ -6,6 +6,7 @@ namespace Ecom.UnitTests.Algorithms.Deep;
 
 // Run in sequence, because libtorch's random state is global to the process.
 [Collection("libtorch")]
+[Trait("Category", "Slow")]
 public sealed class NeuralCollaborativeFilteringTests
 {
     private static readonly NeuralCollaborativeFilteringOptions _small = new()

@@ -7,6 +7,7 @@ public sealed class TorchDownloadTests
     private const string LockFile = "deploy/deep/packages.lock.json";
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_failed_download_gives_its_cause_and_is_tried_again()
     {
         // The properties take precedence over the machine's NuGet configuration.

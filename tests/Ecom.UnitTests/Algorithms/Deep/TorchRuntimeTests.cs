@@ -58,6 +58,7 @@ public sealed class TorchRuntimeTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_second_run_writes_nothing_and_a_system_that_has_the_version_is_left_alone()
     {
         using var copy = new PlantedFile("copy.so", Library);

@@ -7,6 +7,7 @@ namespace Ecom.UnitTests.Algorithms.Deep;
 
 // Run in sequence, because libtorch's random state is global to the process.
 [Collection("libtorch")]
+[Trait("Category", "Slow")]
 public sealed class VariationalAutoencoderTests
 {
     private static readonly VariationalAutoencoderOptions _small = new()

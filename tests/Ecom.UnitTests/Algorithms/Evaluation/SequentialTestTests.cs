@@ -37,6 +37,7 @@ public sealed class SequentialTestTests
     [Theory]
     [InlineData(0.05)]
     [InlineData(0.3)]
+    [Trait("Category", "Slow")]
     public void Continuous_peeking_gives_at_most_five_percent_false_positives(double rate)
     {
         var random = new Random(7);

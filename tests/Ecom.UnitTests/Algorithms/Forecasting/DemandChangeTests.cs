@@ -109,6 +109,7 @@ public sealed class DemandChangeTests
     [Theory]
     [InlineData(0)]
     [InlineData(0.04)]
+    [Trait("Category", "Slow")]
     public void Intervals_hold_for_short_and_long_totals_in_steady_and_changing_shops(double dailyChange)
     {
         double[][] all = [.. Enumerable.Range(0, 300).Select(_ => Wander(dailyChange))];

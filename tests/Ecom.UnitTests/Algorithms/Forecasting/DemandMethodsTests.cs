@@ -46,6 +46,7 @@ public sealed class DemandMethodsTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_pinned_method_forecasts_as_it_does_alone()
     {
         var product = Product(100, day => day % 3 == 0 ? _week[day % 7] : 0);
@@ -66,6 +67,7 @@ public sealed class DemandMethodsTests
     [InlineData("arima")]
     [InlineData("mstl")]
     [InlineData("combined")]
+    [Trait("Category", "Slow")]
     public void A_rarely_refitted_method_keeps_weekdays_and_uses_no_later_data(string name)
     {
         double[] FirstErrors(double later) => _config

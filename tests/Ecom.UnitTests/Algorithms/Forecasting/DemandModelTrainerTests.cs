@@ -4,6 +4,7 @@ using Ecom.Algorithms.Trees;
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 
 /// <summary>Uses a shop in which half of the products grow by one percent a day and the others shrink.</summary>
+[Trait("Category", "Slow")]
 public sealed class DemandModelTrainerTests
 {
     private const string Trees = "boosted-mean";

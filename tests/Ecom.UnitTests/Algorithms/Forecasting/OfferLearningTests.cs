@@ -6,6 +6,7 @@ namespace Ecom.UnitTests.Algorithms.Forecasting;
 /// <summary>
 /// Uses shops in which a product's next weeks depend on something that its own sales do not show yet.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class OfferLearningTests
 {
     private const string Trees = "boosted-mean";

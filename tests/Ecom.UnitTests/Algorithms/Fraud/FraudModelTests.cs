@@ -91,6 +91,7 @@ public sealed class FraudModelTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
+    [Trait("Category", "Slow")]
     public void A_damaged_model_is_rejected_or_read_but_never_breaks_the_reader(string kind)
     {
         var bytes = Bytes(GetModel(kind));

@@ -2,6 +2,7 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.UnitTests.Algorithms.Recommendation;
 
+[Trait("Category", "Slow")]
 public sealed class AlternatingLeastSquaresTests
 {
     private static readonly AlternatingLeastSquaresOptions Small = new()

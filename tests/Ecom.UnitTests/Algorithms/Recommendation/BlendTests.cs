@@ -60,6 +60,7 @@ public sealed class BlendTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Tuning_finds_the_planted_structure_that_popularity_cannot()
     {
         var (known, wanted) = Split(SampleShops.TwoTastes(2));
@@ -76,6 +77,7 @@ public sealed class BlendTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void A_slower_search_produces_the_same_bytes()
     {
         var (known, wanted) = Split(SampleShops.TwoTastes(2));

@@ -3,6 +3,7 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.UnitTests.Algorithms.Recommendation;
 
+[Trait("Category", "Slow")]
 public sealed class QuantisedIndexTests
 {
     [Theory]

@@ -2,6 +2,7 @@ using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.UnitTests.Algorithms.Recommendation;
 
+[Trait("Category", "Slow")]
 public sealed class RatingFactorisationTests
 {
     private const double Noise = 0.1;

@@ -34,6 +34,7 @@ public sealed class BenchTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public async Task A_rate_is_kept_and_latency_counts_from_the_intended_time()
     {
         // Two lanes of 200 ms serve 10 requests a second. 100 are offered, so the last ones wait a long time.

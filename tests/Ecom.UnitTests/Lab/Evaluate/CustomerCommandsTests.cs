@@ -9,6 +9,7 @@ using Ecom.Lab.Evaluate.Customers;
 namespace Ecom.UnitTests.Lab.Evaluate;
 
 /// <summary>The commands <c>evaluate rules</c>, <c>segments</c> and <c>basket</c>.</summary>
+[Trait("Category", "Slow")]
 public sealed class CustomerCommandsTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("ecom-customers").FullName;

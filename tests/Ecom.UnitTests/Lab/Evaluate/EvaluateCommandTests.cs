@@ -6,6 +6,7 @@ using Ecom.Lab.Commands;
 namespace Ecom.UnitTests.Lab.Evaluate;
 
 /// <summary>Runs <c>evaluate recommend</c> on small valid and invalid files.</summary>
+[Trait("Category", "Slow")]
 public sealed class EvaluateCommandTests : IDisposable
 {
     private static readonly string[] _metrics = ["ndcg@10", "hr@10", "recall@20", "ndcg@20", "coverage@20"];

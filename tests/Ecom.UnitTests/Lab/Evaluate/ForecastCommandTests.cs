@@ -7,6 +7,7 @@ using Ecom.Lab.Commands;
 namespace Ecom.UnitTests.Lab.Evaluate;
 
 /// <summary>The command <c>evaluate forecast</c> on tiny files, good and bad.</summary>
+[Trait("Category", "Slow")]
 public sealed class ForecastCommandTests : IDisposable
 {
     private const string Header =

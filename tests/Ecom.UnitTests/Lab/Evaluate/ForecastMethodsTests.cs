@@ -16,6 +16,7 @@ public sealed class ForecastMethodsTests : IDisposable
     [Theory]
     [InlineData(1, "optimised-theta, theta", "theta", "optimised-theta")]
     [InlineData(5, "slow-demand,imapa", "imapa", "slow-demand")]
+    [Trait("Category", "Slow")]
     public async Task Only_the_named_methods_run_and_each_has_its_speed_per_core(
         int sellsEvery, string methods, string first, string second)
     {

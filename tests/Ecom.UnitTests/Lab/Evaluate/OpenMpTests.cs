@@ -3,6 +3,7 @@ using Ecom.Lab.Commands;
 
 namespace Ecom.UnitTests.Lab.Evaluate;
 
+[Trait("Category", "Slow")]
 public sealed class OpenMpTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ecom-openmp-");

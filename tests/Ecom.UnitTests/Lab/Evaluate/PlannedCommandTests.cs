@@ -7,6 +7,7 @@ namespace Ecom.UnitTests.Lab.Evaluate;
 /// <summary>
 /// Tests the commands that use planned prices and deals, on a shop whose products sell three times as much on a deal.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class PlannedCommandTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("ecom-planned").FullName;

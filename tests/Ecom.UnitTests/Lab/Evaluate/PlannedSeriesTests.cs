@@ -2,6 +2,7 @@ using Ecom.Lab.Evaluate.Forecast;
 
 namespace Ecom.UnitTests.Lab.Evaluate;
 
+[Trait("Category", "Slow")]
 public sealed class PlannedSeriesTests
 {
     [Fact]

@@ -66,6 +66,7 @@ public sealed class RatingsTests
     }
 
     [Fact]
+    [Trait("Category", "Slow")]
     public void Models_that_know_more_have_smaller_errors_on_planted_ratings()
     {
         var rows = RatingsEvaluation.Run(Planted(), seed: 1, _ => { }, folds: 3);

@@ -8,6 +8,7 @@ using Ecom.Lab.Evaluate.Replay;
 namespace Ecom.UnitTests.Lab.Evaluate;
 
 /// <summary>The commands <c>evaluate quarter</c>, <c>evaluate year</c> and <c>evaluate prices</c>.</summary>
+[Trait("Category", "Slow")]
 public sealed class ReplayCommandTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("ecom-quarter").FullName;

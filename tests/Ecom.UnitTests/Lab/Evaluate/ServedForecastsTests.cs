@@ -3,6 +3,7 @@ using Ecom.Lab.Evaluate.Forecast;
 namespace Ecom.UnitTests.Lab.Evaluate;
 
 /// <summary>Tests the service's whole computation on a shop with known demand.</summary>
+[Trait("Category", "Slow")]
 public sealed class ServedForecastsTests
 {
     private readonly Random _random = new(1);

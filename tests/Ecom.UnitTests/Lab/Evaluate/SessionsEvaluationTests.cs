@@ -6,6 +6,7 @@ namespace Ecom.UnitTests.Lab.Evaluate;
 public sealed class SessionsEvaluationTests
 {
     [Fact]
+    [Trait("Category", "Slow")]
     public void On_a_planted_order_the_blend_is_far_above_popularity()
     {
         var (train, test) = (Path.GetTempFileName(), Path.GetTempFileName());

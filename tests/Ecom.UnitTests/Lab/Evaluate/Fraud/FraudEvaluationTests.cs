@@ -3,6 +3,7 @@ using Ecom.Lab.Evaluate.Fraud;
 
 namespace Ecom.UnitTests.Lab.Evaluate.Fraud;
 
+[Trait("Category", "Slow")]
 public sealed class FraudEvaluationTests
 {
     private static readonly TransactionFile _file = GivenPayments.Generate();

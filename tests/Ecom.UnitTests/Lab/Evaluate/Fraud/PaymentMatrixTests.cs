@@ -5,6 +5,7 @@ using Ecom.Lab.Evaluate.Fraud;
 
 namespace Ecom.UnitTests.Lab.Evaluate.Fraud;
 
+[Trait("Category", "Slow")]
 public sealed class PaymentMatrixTests
 {
     private static readonly TransactionFile _file = GivenPayments.Generate(paymentsPerDay: 40);
