@@ -100,8 +100,9 @@ internal static class TestCommand
         ShowResults([.. projects.Select(project => project.ResultFile).Where(File.Exists).Select(XDocument.Load)]);
         if (selection.Tier == TestTier.Everyday)
         {
-            var slow = await CountAsync(projects, selection with { Tier = TestTier.Slow }, cancellation);
-            Terminal.Write($"./ecom test --all adds {slow:N0} slower tests and the analyzers.");
+            var slow = selection with { Tier = TestTier.Slow };
+            var added = await Task.WhenAll(projects.Select(project => project.CountAsync(slow, cancellation)));
+            Terminal.Write($"./ecom test --all adds about {added.Sum():N0} slower tests and the analyzers.");
         }
 
         Terminal.Write(counts.ToString());
@@ -114,18 +115,16 @@ internal static class TestCommand
         InfrastructureAddresses? addresses,
         CancellationToken cancellation)
     {
-        var (progress, watch) = (new TestProgress(Terminal.Write), Stopwatch.StartNew());
-        var expected = await CountAsync(projects, selection, cancellation);
-        await using var timer = TimeProvider.System.CreateTimer(
-            _ => progress.Show(watch.Elapsed, expected), null, TimeSpan.Zero, _progressInterval);
+        var watch = Stopwatch.StartNew();
+        var progress = await Task.WhenAll(projects.Select(async project =>
+            new TestProgress(project.Name, await project.CountAsync(selection, cancellation), Terminal.Write)));
+        await using var timer = TimeProvider.System.CreateTimer(_ => Show(), null, TimeSpan.Zero, _progressInterval);
         var results = await Task.WhenAll(
-            projects.Select(project => project.RunAsync(selection, addresses, progress, cancellation)));
+            projects.Zip(progress, (project, own) => project.RunAsync(selection, addresses, own, cancellation)));
         return results.Aggregate(new TestCounts(0, 0), (sum, next) => sum + next);
-    }
 
-    private static async Task<int> CountAsync(
-        TestProject[] projects, TestSelection selection, CancellationToken cancellation) =>
-        (await Task.WhenAll(projects.Select(project => project.CountAsync(selection, cancellation)))).Sum();
+        void Show() => Terminal.Write($@"{watch.Elapsed:h\:mm\:ss}  {string.Join(" · ", progress.AsEnumerable())}");
+    }
 
     private static void ShowResults(XDocument[] files)
     {

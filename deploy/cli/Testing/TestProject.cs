@@ -8,6 +8,8 @@ internal sealed class TestProject(string name)
 {
     public static string ResultFolder => Path.Combine(Repository.MainInstance, "test-results");
 
+    public string Name => name;
+
     public string ResultFile => Path.Combine(ResultFolder, name + ".trx");
 
     /// <summary>Counts the selected tests. A theory whose cases xunit cannot list counts as one.</summary>

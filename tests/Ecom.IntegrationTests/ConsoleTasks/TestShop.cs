@@ -69,7 +69,13 @@ public abstract class TestShop(string folderName, string? keptFolder) : IAsyncLi
         Browser = await _playwright.Chromium.LaunchAsync(new()
         {
             ExecutablePath = $"/usr/bin/{DebianPackages.HeadlessChromium}",
-            Args = ["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"],
+            Args =
+            [
+                "--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
+
+                // A page does not live long enough to gain from optimised scripts.
+                "--js-flags=--max-lazy --no-opt --no-maglev --single-threaded-gc",
+            ],
         });
         Assertions.SetDefaultExpectTimeout(ConsoleTab.TimeoutMilliseconds);
     }

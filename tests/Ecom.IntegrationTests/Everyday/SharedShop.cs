@@ -10,7 +10,7 @@ namespace Ecom.IntegrationTests.Everyday;
 [CollectionDefinition(nameof(SharedShop))]
 public sealed class SharedShopTests : ICollectionFixture<SharedShop>;
 
-/// <summary>All services, with the last twelve weeks of orders by the customers of <see cref="PlantedTastes"/>.</summary>
+/// <summary>All services, with twelve weeks of orders by the customers of <see cref="PlantedTastes"/>.</summary>
 public sealed class SharedShop() : TestShop(NewId("shared"), keptFolder: null)
 {
     public ShopApi Admin => WithKey("admin");

@@ -1,6 +1,5 @@
 using Ecom.Console.Layout;
 using Ecom.Hosting.Keys;
-using Ecom.IntegrationTests.ConsoleTasks;
 using Microsoft.Playwright;
 using Xunit;
 using static Microsoft.Playwright.Assertions;

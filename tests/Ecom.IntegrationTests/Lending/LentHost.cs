@@ -42,7 +42,8 @@ internal sealed class LentHost
     private NpgsqlDataSource Database => Service.Services.GetRequiredService<NpgsqlDataSource>();
 
     /// <summary>Takes an idle host with these settings, or else starts one.</summary>
-    public static async Task<LentHost> BorrowAsync(string name, TimeProvider clock, Dictionary<string, string?> settings)
+    public static async Task<LentHost> BorrowAsync(
+        string name, TimeProvider clock, Dictionary<string, string?> settings)
     {
         var kind = name + string.Concat(settings.Select(one => _perTest.Contains(one.Key) ? one.Key : $"{one}"));
         var idle = TakeIdle(one => one._kind == kind);

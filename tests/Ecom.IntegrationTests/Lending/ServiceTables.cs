@@ -19,12 +19,14 @@ internal static class ServiceTables
         await connection.OpenAsync();
         var tables = await connection.QueryAsync<string>($"select oid::regclass::text from {Tables} order by oid");
         var inserts = tables.Select(table => $"""
-            select format('insert into {table} overriding system value select * from unnest(%L::{table}[])', array_agg(t))
+            select format(
+                'insert into {table} overriding system value select * from unnest(%L::{table}[])', array_agg(t))
             from {table} t having count(*) > 0 union all
             """);
         return string.Join(';', await connection.QueryAsync<string>($"""
             {string.Join('\n', inserts)}
-            select format('select setval(%L, %s, %L)', sequencename, coalesce(last_value, start_value), last_value notnull)
+            select format(
+                'select setval(%L, %s, %L)', sequencename, coalesce(last_value, start_value), last_value notnull)
             from pg_sequences where schemaname = current_schema()
             """));
     }

@@ -103,7 +103,7 @@ public sealed class BoughtTogetherTests
         return await counted.ExecuteScalarAsync() is true;
     });
 
-    private async Task<RecommendationHost> StartAsync()
+    private static async Task<RecommendationHost> StartAsync()
     {
         var host = await RecommendationHost.StartAsync(null, ("Recommendation:TogetherInterval", "00:00:01"));
         await host.SendCatalogueAsync(

@@ -193,7 +193,7 @@ public sealed class ClientContractTests
         Assert.True(feedback.TryGetProperty("post", out _));
     }
 
-    private async Task<RecommendationHost> StartWithProductsAsync()
+    private static async Task<RecommendationHost> StartWithProductsAsync()
     {
         var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(

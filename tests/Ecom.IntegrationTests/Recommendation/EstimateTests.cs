@@ -72,7 +72,7 @@ public sealed class EstimateTests
             wrong.Body.GetProperty("errors").EnumerateObject().Select(error => error.Name).Order());
     }
 
-    private async Task<RecommendationHost> StartAsync()
+    private static async Task<RecommendationHost> StartAsync()
     {
         var shop = await RecommendationHost.StartAsync(new SetClock(_now), ("Recommendation:SamplesPerSecond", "0"));
         await shop.SendCatalogueAsync(RecommendationHost.Product("p"), RecommendationHost.Product("t"));

@@ -243,7 +243,7 @@ public sealed class ExperimentTests
         Assert.Equal(0, await CountAsync(shop));
     }
 
-    private async Task<RecommendationHost> StartAsync(SetClock clock)
+    private static async Task<RecommendationHost> StartAsync(SetClock clock)
     {
         var shop = await RecommendationHost.StartAsync(clock);
         await shop.SendCatalogueAsync(RecommendationHost.Product("a"), RecommendationHost.Product("b"));

@@ -92,7 +92,7 @@ public sealed class ExplanationTests
         }
     }
 
-    private async Task<RecommendationHost> StartAsync()
+    private static async Task<RecommendationHost> StartAsync()
     {
         var shop = await RecommendationHost.StartAsync(new SetClock(_now));
         await shop.SendCatalogueAsync(

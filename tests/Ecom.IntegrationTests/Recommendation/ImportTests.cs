@@ -98,7 +98,7 @@ public sealed class ImportTests
     private static async Task<string> QueryAsync(RecommendationHost host, string query, string name) =>
         string.Join('\n', (await host.QueryAsync(string.Format(null, query, name))).Items);
 
-    private async Task<RecommendationHost> StartAsync(string pause)
+    private static async Task<RecommendationHost> StartAsync(string pause)
     {
         var host = await RecommendationHost.StartAsync(settings: ("Recommendation:ImportPause", pause));
         await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);

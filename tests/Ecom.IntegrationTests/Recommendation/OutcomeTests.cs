@@ -151,7 +151,7 @@ public sealed class OutcomeTests
     }
 
     // The delay is so long that no order is counted before its click arrives, even if the machine stalls.
-    private Task<RecommendationHost> StartAsync() => RecommendationHost.StartAsync(
+    private static Task<RecommendationHost> StartAsync() => RecommendationHost.StartAsync(
         new SetClock(_now), ("Recommendation:AttributionDelay", "00:10:00"));
 
     // Waits for all candidate events, including redelivered ones, then ends the delay so that they are counted.

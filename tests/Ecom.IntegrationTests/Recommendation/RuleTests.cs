@@ -139,7 +139,7 @@ public sealed class RuleTests
         await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 0);
     }
 
-    private async Task<RecommendationHost> StartAsync(SetClock clock)
+    private static async Task<RecommendationHost> StartAsync(SetClock clock)
     {
         var shop = await RecommendationHost.StartAsync(clock, ("Recommendation:SamplesPerSecond", "1000"));
         await shop.SendCatalogueAsync(

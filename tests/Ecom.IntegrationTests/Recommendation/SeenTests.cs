@@ -177,7 +177,7 @@ public sealed class SeenTests
 
     private static bool IsPersonal(Recommended response) => response.Items is [{ Source: "personal" or "session" }, ..];
 
-    private async Task<RecommendationHost> StartAsync()
+    private static async Task<RecommendationHost> StartAsync()
     {
         var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);

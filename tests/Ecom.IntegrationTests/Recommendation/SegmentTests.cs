@@ -87,7 +87,7 @@ public sealed class SegmentTests
 
     // Three customers of each segment bought its products, and two bought one of the other segment's. Everybody buys
     // bread.
-    private async Task<RecommendationHost> StartAsync()
+    private static async Task<RecommendationHost> StartAsync()
     {
         var shop = await RecommendationHost.StartAsync();
         await shop.SendCatalogueAsync(

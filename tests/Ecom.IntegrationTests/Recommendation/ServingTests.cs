@@ -271,7 +271,7 @@ public sealed class ServingTests(Backends backends) : IClassFixture<Backends>
         Assert.True((await read).IsUnavailable);
     }
 
-    private async Task<RecommendationHost> StartWithProductsAsync(int count)
+    private static async Task<RecommendationHost> StartWithProductsAsync(int count)
     {
         var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync([.. Enumerable.Range(1, count).Select(number => Product($"p{number}"))]);

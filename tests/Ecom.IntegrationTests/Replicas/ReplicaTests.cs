@@ -65,7 +65,8 @@ public sealed class ReplicaTests(EmptyShop shop) : IClassFixture<EmptyShop>
     private async Task SendTwiceAsync()
     {
         var (ingestion, storefront) = (shop.Services["ingestion"], shop.WithKey("storefront"));
-        var products = Enumerable.Range(0, Products).Select(n => new { product_id = $"p{n}", name = "Mug", stock = 90 });
+        var products = Enumerable.Range(0, Products)
+            .Select(number => new { product_id = $"p{number}", name = "Mug", stock = 90 });
         await storefront.PutAsync("ingestion", "/v1/products/bulk", new { products });
         await shop.Services.SettleAsync();
         var relay = ingestion.Services.GetServices<IHostedService>().OfType<OutboxRelay>().Single();
@@ -77,7 +78,8 @@ public sealed class ReplicaTests(EmptyShop shop) : IClassFixture<EmptyShop>
 
         using var client = ingestion.CreateClient();
         client.DefaultRequestHeaders.Add("X-Api-Key", ApiKeyFile.Read(shop.Instance)["admin"]);
-        var log = await Eventually.ReadAsync(() => new MessageLog(client).ReadAsync(null, default), one => one.CaughtUp);
+        var log = await Eventually.ReadAsync(
+            () => new MessageLog(client).ReadAsync(null, default), one => one.CaughtUp);
         var bus = ingestion.Services.GetRequiredService<IBus>();
         var copying = Task.WhenAll(
             from copy in log.Messages.OrderBy(_ => _random.Next())

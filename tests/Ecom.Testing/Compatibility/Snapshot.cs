@@ -1,5 +1,3 @@
-using Xunit;
-
 namespace Ecom.Testing.Compatibility;
 
 /// <summary>One part of a public interface, such as a field of a response or an option of a command.</summary>
@@ -25,7 +23,7 @@ public static class Snapshot
     public static void CheckFile(string path, Member[] current, bool update)
     {
         var breaks = string.Join('\n', FindBreaks([.. Read(path)], current));
-        Assert.True(breaks.Length == 0, $"This breaks what {path} lists as released:\n{breaks}");
+        Xunit.Assert.True(breaks.Length == 0, $"This breaks what {path} lists as released:\n{breaks}");
         if (update)
         {
             File.WriteAllLines(path, Format(current));

@@ -22,7 +22,8 @@ public sealed class EntryScriptTests : IDisposable
     [InlineData("up --docker", "deploy/product.slnf")]
     [InlineData("up --help", "deploy/cli")]
     [InlineData("status", "deploy/cli")]
-    [InlineData("test --unit", "deploy/cli --analyze")]
+    [InlineData("test", "deploy/cli")]
+    [InlineData("test --all", "deploy/cli --analyze")]
     public async Task A_command_builds_what_it_needs_once(string arguments, string built)
     {
         Assert.Equal(built, await RunAsync(arguments));
