@@ -15,17 +15,18 @@ public static class JobCycle
             replica => RunAsync(replica.Services.GetServices<IHostedService>().OfType<TJob>().Single())));
 
     /// <summary>Completes a cycle of the job that begins after this call.</summary>
-    public static async Task RunAsync(BackgroundService job)
+    public static Task RunAsync(BackgroundService job)
     {
-        // The first cycle to complete may already have started.
-        for (var cycle = 0; cycle < 2; cycle++)
-        {
-            var before = Count();
-            (job as LeasedJob)?.Wake();
-            (job as PollingCache)?.Wake();
-            await Eventually.BeTrueAsync(() => Count() > before, $"{job.GetType().Name} has not finished a cycle.");
-        }
+        var begun = Count().Begun;
+        (job as LeasedJob)?.Wake();
+        (job as PollingCache)?.Wake();
+        return Eventually.BeTrueAsync(() => Count().Ended > begun, $"{job.GetType().Name} has not finished a cycle.");
 
-        long Count() => job is LeasedJob leased ? leased.Cycles : ((PollingCache)job).Cycles;
+        (long Begun, long Ended) Count() => job switch
+        {
+            LeasedJob leased => (leased.BegunCycles, leased.Cycles),
+            PollingCache cache => (cache.BegunCycles, cache.Cycles),
+            _ => throw new ArgumentException($"{job.GetType().Name} has no cycles.", nameof(job)),
+        };
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ecom.Algorithms.Clusters;
 using Ecom.Storage.Jobs;
 
@@ -13,12 +12,9 @@ internal sealed class ClusterJob(ClusterStore store, TimeProvider clock, Leases 
     // The totals read all profiles, so a shop with a million customers is checked only every three hours.
     private static readonly TimeSpan _pausePerCustomer = TimeSpan.FromMilliseconds(10);
 
-    private TimeSpan _pause;
-    private long _checkedAt;
-
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        if (Stopwatch.GetElapsedTime(_checkedAt) < _pause || await store.FindTotalsAsync(cancellation) is not { } shop)
+        if (await store.FindTotalsAsync(cancellation) is not { } shop)
         {
             return;
         }
@@ -35,7 +31,7 @@ internal sealed class ClusterJob(ClusterStore store, TimeProvider clock, Leases 
             await store.SaveAsync(new ClusterTraining(now, shop.Orders, shop.Categorised, model), cancellation);
         }
 
-        (_pause, _checkedAt) = (shop.Customers * _pausePerCustomer, Stopwatch.GetTimestamp());
+        Pause(shop.Customers * _pausePerCustomer);
     }
 
     private static bool Differ(long before, long now) => 5 * Math.Abs(now - before) > before;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ecom.Storage.Jobs;
 
 namespace Ecom.Profiling.Replenishment;
@@ -11,21 +10,16 @@ internal sealed class RepurchaseJob(ReplenishmentStore store, Leases leases, ILo
     private static readonly TimeSpan _pausePerCustomer = TimeSpan.FromMilliseconds(10);
 
     private (long Rows, long, long, long) _totals;
-    private long _checkedAt;
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        if (Stopwatch.GetElapsedTime(_checkedAt) < _totals.Rows * _pausePerCustomer)
-        {
-            return;
-        }
-
         var totals = await store.ReadTotalsAsync(cancellation);
         if (totals != _totals)
         {
             await store.EstimateAsync(cancellation);
         }
 
-        (_totals, _checkedAt) = (totals, Stopwatch.GetTimestamp());
+        _totals = totals;
+        Pause(_totals.Rows * _pausePerCustomer);
     }
 }

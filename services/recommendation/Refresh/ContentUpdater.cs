@@ -18,17 +18,17 @@ internal sealed class ContentUpdater(
     private static readonly TimeSpan _maxAge = TimeSpan.FromSeconds(15);
 
     private (int Version, long? Generation, long Period) _inputs;
-    private (long At, TimeSpan Length) _pause;
 
     protected override Task RefreshAsync(CancellationToken cancellation)
     {
         var (model, now, started) = (current.Served, clock.GetUtcNow(), Stopwatch.GetTimestamp());
         var inputs = (catalogue.Version, model?.Generation.Number, now.UtcTicks / _maxAge.Ticks);
-        if (inputs != _inputs && Stopwatch.GetElapsedTime(_pause.At) >= _pause.Length)
+        if (inputs != _inputs)
         {
             content.Update(model, now);
+            _inputs = inputs;
             var pause = PauseFactor * Stopwatch.GetElapsedTime(started);
-            (_inputs, _pause) = (inputs, (Stopwatch.GetTimestamp(), pause < _maxPause ? pause : _maxPause));
+            Pause(pause < _maxPause ? pause : _maxPause);
         }
 
         return Task.CompletedTask;

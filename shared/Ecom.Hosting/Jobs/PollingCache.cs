@@ -28,6 +28,9 @@ public abstract partial class PollingCache(string what, TimeSpan interval, ILogg
     /// <summary>The number of completed refreshes, including failed ones.</summary>
     internal long Cycles { get; private set; }
 
+    /// <summary>The number of refreshes that have begun.</summary>
+    internal long BegunCycles { get; private set; }
+
     /// <summary>
     /// Delays the service's start until the first refresh, so that no response is based on empty state. If that refresh
     /// fails or takes more than ten seconds, the service starts anyway.
@@ -48,6 +51,9 @@ public abstract partial class PollingCache(string what, TimeSpan interval, ILogg
     /// <summary>Triggers a refresh now, or right after the current one ends.</summary>
     internal void Wake() => _ticks.Wake();
 
+    /// <summary>Postpones the next refresh, so that costly work takes only a small share of the time.</summary>
+    protected void Pause(TimeSpan length) => _ticks.Pause(length);
+
     /// <summary>
     /// Loads and applies changes. An exception is logged once, and the method is called again at the next interval.
     /// </summary>
@@ -58,6 +64,7 @@ public abstract partial class PollingCache(string what, TimeSpan interval, ILogg
     {
         do
         {
+            BegunCycles++;
             try
             {
                 await RefreshAsync(stoppingToken);

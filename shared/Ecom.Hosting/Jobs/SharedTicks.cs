@@ -18,6 +18,9 @@ public sealed class SharedTicks(TimeSpan interval)
     /// <summary>Ends the current wait, or else the next one.</summary>
     public void Wake() => _woken.TrySetResult();
 
+    /// <summary>Skips the ticks within a time from now. <see cref="Wake"/> still ends a wait.</summary>
+    public void Pause(TimeSpan length) => _tickedAtMs = Environment.TickCount64 + (long)length.TotalMilliseconds;
+
     /// <summary>Waits for the next tick. Returns immediately if a tick has passed since the last wait.</summary>
     /// <returns>False if it was cancelled.</returns>
     public Task<bool> WaitAsync(CancellationToken cancellation) => WaitAsync(TimeSpan.MaxValue, cancellation);

@@ -48,6 +48,9 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// <summary>The number of completed cycles, including those that failed or could not acquire the lease.</summary>
     internal long Cycles { get; private set; }
 
+    /// <summary>The number of cycles that have begun.</summary>
+    internal long BegunCycles { get; private set; }
+
     /// <summary>
     /// A sentence that names the failed job without the cause, or null if its last run on this replica did not fail.
     /// </summary>
@@ -64,11 +67,15 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// <summary>Triggers a run now, or right after the current run ends.</summary>
     protected internal void Wake() => _ticks.Wake();
 
+    /// <summary>Postpones the next run, so that costly work takes only a small share of the time.</summary>
+    protected void Pause(TimeSpan length) => _ticks.Pause(length);
+
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         do
         {
+            BegunCycles++;
             try
             {
                 await RunIfFreeAsync(stoppingToken);

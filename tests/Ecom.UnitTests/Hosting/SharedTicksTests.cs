@@ -18,6 +18,20 @@ public sealed class SharedTicksTests
     }
 
     [Fact]
+    public async Task A_pause_skips_ticks_but_not_a_waking()
+    {
+        var paused = new SharedTicks(TimeSpan.FromMilliseconds(1));
+        paused.Pause(TimeSpan.FromDays(1));
+
+        var wait = paused.WaitAsync(default);
+        await new SharedTicks(TimeSpan.FromDays(1)).WaitAsync(TimeSpan.FromMilliseconds(50), default);
+
+        Assert.False(wait.IsCompleted);
+        paused.Wake();
+        Assert.True(await wait);
+    }
+
+    [Fact]
     public void Short_timers_tick_together_whenever_they_started()
     {
         var (half, full) = (new SharedTicks(TimeSpan.FromSeconds(0.5)), new SharedTicks(TimeSpan.FromSeconds(1)));
