@@ -6,6 +6,7 @@ namespace Ecom.UnitTests.Algorithms.Deep;
 /// <summary>
 /// Tests that libtorch loads, even with an older system C++ library, and the error when it does not.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class TorchRuntimeTests
 {
     private static readonly string[] _system = ["/lib/x86_64-linux-gnu", "/usr/lib/x86_64-linux-gnu", "/usr/lib64"];
@@ -58,7 +59,6 @@ public sealed class TorchRuntimeTests
     }
 
     [Fact]
-    [Trait("Category", "Slow")]
     public void A_second_run_writes_nothing_and_a_system_that_has_the_version_is_left_alone()
     {
         using var copy = new PlantedFile("copy.so", Library);
