@@ -62,7 +62,8 @@ public sealed partial class SnippetTests(DemoShop shop) : IAsyncLifetime
         await _site.DisposeAsync();
     }
 
-    [Fact]
+    // The page names the key of the whole shop's last event.
+    [Fact, Lane(Lane.Alone)]
     public async Task The_Shopify_pixel_sends_from_a_sandbox_after_consent_and_the_theme_links_the_cart()
     {
         await using var tab = await shop.OpenAsync(Roles.Admin, "/connect");
