@@ -37,6 +37,9 @@ public sealed class ServiceHost : IAsyncDisposable
     /// <summary>The service's own log entries, and the warnings of its libraries.</summary>
     public ServiceLog Log => Services.GetServices<ILoggerProvider>().OfType<ServiceLog>().Single();
 
+    /// <summary>Whether the service has not been told to stop.</summary>
+    public bool IsRunning { get; private set; } = true;
+
     /// <summary>Returns the plain-text key of a scope, for example "test-ingest".</summary>
     public static string GetKey(string scope) => $"test-{scope}";
 
@@ -121,6 +124,7 @@ public sealed class ServiceHost : IAsyncDisposable
     /// <summary>Stops the service gracefully.</summary>
     public async ValueTask DisposeAsync()
     {
+        IsRunning = false;
         await _app.StopAsync();
         await _app.DisposeAsync();
         File.Delete(_keyFile);

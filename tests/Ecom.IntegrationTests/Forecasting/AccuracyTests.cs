@@ -25,8 +25,8 @@ public sealed class AccuracyTests
         await RecordAsync(shop);
 
         await shop.ForecastAllAsync();
-        var falls = await Eventually.ReadAsync(
-            () => shop.ReadAsync<List<Fall>>("/v1/accuracy/falls"), rows => rows.Count > 0);
+        var falls = await shop.ReadAsync<List<Fall>>("/v1/accuracy/falls");
+        Assert.NotEmpty(falls);
         await shop.ForecastAllAsync();
         await shop.PassAsync(days: 1);
         await shop.ForecastAllAsync();

@@ -42,7 +42,7 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
             properties = new { order_id = $"o{back}", total = 18, currency = "GBP", products },
         });
         using var sent = await sender.PostAsJsonAsync("/v1/batch", new { batch });
-        await WaitAsync(shop, "demand_lines where product_id <> 'kit'", 90);
+        await AssertCountAsync(shop, "demand_lines where product_id <> 'kit'", 90);
         await shop.ForecastAllAsync();
 
         Assert.Equal(["part", "tee-M"], await ProposedAsync(shop));
@@ -55,7 +55,7 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
 
         await PutAsync("tee-M", """{"group": "tee", "options": {"size": "M"}}""");
         await PutAsync("tee-S", """{"name": "Tee S", "group": "tee", "options": {"size": "S"}, "stock": 9}""");
-        await WaitAsync(shop, "outlooks where group_share > 0", 2);
+        await AssertCountAsync(shop, "outlooks where group_share > 0", 2);
         var tee = await new PlanningClient(shop.Service.CreateClient("read")).GetGroupAsync("tee");
         Assert.Equal(5 * 28, tee.Next28Days!.Value, 1.0);
         Assert.Equal(["S", "M"], tee.Curve.Select(size => size.Value));
@@ -77,16 +77,16 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
         await shop.SellAsync("crate", 30, _ => 1);
         var outdated = Bundle("crate", ("can", 1));
         await shop.PublishAsync(Bundle("crate", ("pack", 4), ("can", 1)));
-        await WaitAsync(shop, "bundle_parts", 2);
+        await AssertCountAsync(shop, "bundle_parts", 2);
         await shop.PublishAsync(outdated);
         await shop.PublishAsync(Bundle("pack", ("can", 6)));
 
-        await WaitAsync(shop, "forecasts where product_id = 'can' and round(next28_days / 28) = 25", 1);
-        await WaitAsync(shop, "forecasts", 1);
+        await AssertCountAsync(shop, "forecasts where product_id = 'can' and round(next28_days / 28) = 25", 1);
+        await AssertCountAsync(shop, "forecasts", 1);
         await shop.PublishAsync(Order("live", "crate", 2, shop.Clock.Now.AddMinutes(1)));
-        await WaitAsync(shop, "products where stock = 950", 1);
+        await AssertCountAsync(shop, "products where stock = 950", 1);
         await shop.PublishAsync(Cancellation("live"));
-        await WaitAsync(shop, "products where stock = 1000", 1);
+        await AssertCountAsync(shop, "products where stock = 1000", 1);
 
         using var http = shop.Service.CreateClient("admin");
         var day = $"{_today:yyyy-MM-dd}";
@@ -103,8 +103,8 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
         await AssertWarnsAsync(await http.PutAsync("/v1/corrections", corrections));
 
         await shop.PublishAsync(Bundle("crate"));
-        await WaitAsync(shop, "forecasts where product_id = 'crate'", 1);
-        await WaitAsync(shop, "forecasts", 1);
+        await AssertCountAsync(shop, "forecasts where product_id = 'crate'", 1);
+        await AssertCountAsync(shop, "forecasts", 1);
 
         static async Task AssertWarnsAsync(HttpResponseMessage response) => Assert.Matches(
             "bundles such as .*crate", await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync());
@@ -126,10 +126,10 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
         await shop.PublishAsync(shop.Product("book", 0));
         await shop.PublishAsync(shop.Product("cap-S", 0) with { Group = "cap" });
         await shop.PublishAsync(shop.Product("cap-M", null) with { Group = "cap" });
-        await WaitAsync(shop, "products where group_id = 'cap' or name not like 'cap%'", 5);
+        await AssertCountAsync(shop, "products where group_id = 'cap' or name not like 'cap%'", 5);
         await RefuseAsync("new", new() { Like = "old" }, "has no sales");
         await planner.PlanLaunchAsync("book", new() { Units = 200, LastDay = _today.AddDays(19) });
-        await WaitAsync(shop, "forecasts where round(next28_days) = 200", 1);
+        await AssertCountAsync(shop, "forecasts where round(next28_days) = 200", 1);
 
         await shop.SellAsync("old", 30, _ => 10);
         await planner.PlanLaunchAsync("new", new() { Replaces = "old", FirstDay = _today.AddDays(4) });
@@ -165,8 +165,11 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
         }
     }
 
-    private static async Task WaitAsync(RunningForecasting shop, string rows, int count) =>
-        await Eventually.ReadAsync(async () => (rows, Count: await shop.CountAsync(rows)), one => one.Count == count);
+    private static async Task AssertCountAsync(RunningForecasting shop, string rows, int count)
+    {
+        await shop.SettleAsync();
+        Assert.Equal(count, await shop.CountAsync(rows));
+    }
 
     private static async Task<double> UnitsAsync(RunningForecasting shop, string id) =>
         (await shop.ReadAsync<Forecast>($"/v1/products/{id}/forecast")).Next28Days;

@@ -1,5 +1,4 @@
 using Ecom.Contracts;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -66,7 +65,8 @@ public sealed class DemandTests : IAsyncLifetime
             await Shop.PublishAsync(Order($"old-{back}", "tea", 3, lastDay.AddDays(-back)) with { Backfill = true });
         }
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == 30);
+        await Shop.ConsumedAsync();
+        Assert.Equal(30, await Shop.CountAsync("order_lines"));
 
         var forecast = await Shop.ForecastAsync("tea", f => f.HistoryDays == 30 && f.Next28Days > 83.5);
 
@@ -126,7 +126,7 @@ public sealed class DemandTests : IAsyncLifetime
         await Shop.PublishAsync(Order("late", "tea", 4, Shop.Clock.Now.AddDays(-1)));
         await Shop.ForecastAsync("tea", f => f.HistoryDays == 220);
         await Shop.NoForecastAsync("slow");
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("forecasts") == 1);
+        Assert.Equal(1, await Shop.CountAsync("forecasts"));
     }
 
     private async Task<IEnumerable<string>> ForecastProductsAsync()

@@ -4,7 +4,6 @@ using System.Text;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -34,7 +33,7 @@ public sealed class EventTests : IAsyncLifetime
             });
         }
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 3);
+        await Shop.ConsumedAsync();
         await SellAsync();
         await Shop.ForecastAllAsync();
     }
@@ -57,9 +56,9 @@ public sealed class EventTests : IAsyncLifetime
             Stocktaking,closed,2026-12-09,2026-12-10
             """, taken: 8);
 
-        var forecast = await Eventually.ReadAsync(
-            () => Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"),
-            f => f.Days.Single(day => day.Day == new DateOnly(2026, 12, 10)).Expected == 0);
+        await Shop.SettleAsync();
+        var forecast = await Shop.ReadAsync<Forecast>("/v1/products/tea/forecast");
+        Assert.Equal(0, forecast.Days.Single(day => day.Day == new DateOnly(2026, 12, 10)).Expected);
 
         Assert.InRange(On(forecast, 12, 2), 22, 31);
         Assert.Equal((0, 0), (On(forecast, 12, 9), On(forecast, 12, 10)));
@@ -81,8 +80,8 @@ public sealed class EventTests : IAsyncLifetime
         Assert.Equal("Drinks", (await Shop.ReadAsync<JsonElement>(Path)).GetProperty("category").GetString());
         Assert.Single((await Shop.ReadAsync<JsonElement>("/v1/events?from=2026-11-25")).EnumerateArray());
         Assert.Empty((await Shop.ReadAsync<JsonElement>("/v1/events?from=2026-11-26")).EnumerateArray());
-        await Eventually.ReadAsync(
-            () => Shop.ReadAsync<Forecast>("/v1/products/cola/forecast"), f => On(f, 11, 25) == 0);
+        await Shop.SettleAsync();
+        Assert.Equal(0, On(await Shop.ReadAsync<Forecast>("/v1/products/cola/forecast"), 11, 25));
         Assert.True(On(await Shop.ReadAsync<Forecast>("/v1/products/pen/forecast"), 11, 25) > 5);
 
         foreach (var (wrong, why) in new (object, string)[]
@@ -178,8 +177,8 @@ public sealed class EventTests : IAsyncLifetime
         Assert.Equal((HttpStatusCode.OK, HttpStatusCode.OK), (promotion.StatusCode, closed.StatusCode));
         Assert.Single(await Shop.ReadAsync<List<JsonElement>>("/v1/promotions?productId=tea"));
         Assert.Empty(await Shop.ReadAsync<List<JsonElement>>("/v1/promotions?productId=cola"));
-        await Eventually.ReadAsync(
-            () => Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"), f => On(f, 11, 25) == 0);
+        await Shop.SettleAsync();
+        Assert.Equal(0, On(await Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"), 11, 25));
         Assert.True(On(await Shop.ReadAsync<Forecast>("/v1/products/cola/forecast"), 11, 25) > 2);
     }
 

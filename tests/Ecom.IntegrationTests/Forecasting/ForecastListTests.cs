@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Ecom.Testing;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -15,7 +14,7 @@ public sealed class ForecastListTests
     {
         await using var shop = await RunningForecasting.StartAsync();
         await shop.PublishAsync(shop.Product("tea", stock: 5) with { Category = "Drinks / Tea" });
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == 1);
+        await shop.ConsumedAsync();
 
         foreach (var list in new[] { "/v1/forecasts", "/v1/demand" })
         {
@@ -42,7 +41,7 @@ public sealed class ForecastListTests
     {
         await using var shop = await RunningForecasting.StartAsync();
         await shop.PublishAsync(shop.Product("tea", stock: 5) with { Name = "=1+1", Category = "@home" });
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == 1);
+        await shop.ConsumedAsync();
         await shop.SellAsync("tea", days: 40, _ => 10);
         await Task.WhenAll(Enumerable.Range(0, 21).Select(number => shop.SellAsync($"pen{number}", days: 3, _ => 1)));
         await shop.ForecastAllAsync();

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Http.Json;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -48,8 +47,9 @@ public sealed class ForecastingTests : IAsyncLifetime
         await Shop.PublishAsync(Order("o2", "tea", 100, LastDay));
         await Shop.PublishAsync(Order("o3", "tea", 1, LastDay.AddDays(-1)));
 
-        Assert.Equal(3, await Eventually.ReadAsync(() => Shop.CountAsync("order_lines"), count => count == 3));
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("cancelled_orders") == 1);
+        await Shop.ConsumedAsync();
+        Assert.Equal(3, await Shop.CountAsync("order_lines"));
+        Assert.Equal(1, await Shop.CountAsync("cancelled_orders"));
         var forecast = await Shop.ForecastAsync("tea", f => f.Days[0].Expected < 50);
         Assert.InRange(forecast.Days.Average(day => day.Expected), 0.5, 7.5);
     }

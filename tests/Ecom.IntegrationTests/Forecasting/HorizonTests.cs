@@ -1,5 +1,4 @@
 using System.Net.Http.Json;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -64,13 +63,17 @@ public sealed class HorizonTests
         foreach (var (day, units) in orders)
         {
             await shop.PublishAsync(Order($"later-{day}", "tea", units, LastDay.AddDays(day)));
-            await Eventually.BeTrueAsync(async () =>
-                await shop.CountAsync($"order_lines where order_id = 'later-{day}'") == 1);
+            await shop.ConsumedAsync();
         }
     }
 
-    private static Task<List<Week>> ReadWeeksAsync(RunningForecasting shop, int count) => Eventually.ReadAsync(
-        () => shop.ReadAsync<List<Week>>("/v1/accuracy?by=horizon"), weeks => weeks.Count == count);
+    private static async Task<List<Week>> ReadWeeksAsync(RunningForecasting shop, int count)
+    {
+        await shop.SettleAsync();
+        var weeks = await shop.ReadAsync<List<Week>>("/v1/accuracy?by=horizon");
+        Assert.Equal(count, weeks.Count);
+        return weeks;
+    }
 
     private sealed record Week(
         string Group, int Forecasts, int Sold, double Expected, double Wape, double PlainMeanWape, double Bias)

@@ -1,5 +1,4 @@
 using System.Net.Http.Json;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -35,7 +34,6 @@ public sealed class LeftOutTests
             await shop.PublishAsync(Order($"bulk-{back}", "tea", 1_000 * back, LastDay.AddDays(-back)));
         }
 
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("order_lines") == 67);
         await shop.ForecastAllAsync();
 
         var response = await ReadAsync(shop);

@@ -74,7 +74,7 @@ public sealed class MarketTests : IAsyncLifetime
             await Shop.PublishAsync(Shop.Product(id, 5) with { Group = "teas", Price = Pounds(pounds) });
         }
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products where group_id = 'teas'") == 3);
+        await Shop.ConsumedAsync();
         await ObserveAsync(Observed(700, hour: 9), 700);
 
         var same = await Shop.ReadAsync<JsonElement>("/v1/products/tea-green/price-forecast");

@@ -1,5 +1,4 @@
 using Ecom.Client;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -57,7 +56,9 @@ public sealed class MethodTests : IAsyncLifetime
 
         await Ops.FixMethodAsync("tea", "croston");
 
-        var made = await Eventually.ReadAsync(() => Read.GetForecastAsync("tea"), f => f.Method == "croston");
+        await _shop.SettleAsync();
+        var made = await Read.GetForecastAsync("tea");
+        Assert.Equal("croston", made.Method);
         Assert.Equal(28 * (8 - (4 * Math.Pow(0.9, 7))), made.Next28Days, 1e-6);
         Assert.Equal((croston.OrderUpTo, "croston"), (made.OrderUpTo, made.FixedMethod));
         await _shop.ReadProposalsAsync(list => Math.Abs(list.Single().OrderUpTo - croston.OrderUpTo) < 0.01);
@@ -70,7 +71,9 @@ public sealed class MethodTests : IAsyncLifetime
 
         await Ops.UnfixMethodAsync("tea");
         await Ops.UnfixMethodAsync("tea");
-        var undone = await Eventually.ReadAsync(() => Read.GetForecastAsync("tea"), f => f.FixedMethod is null);
+        await _shop.SettleAsync();
+        var undone = await Read.GetForecastAsync("tea");
+        Assert.Null(undone.FixedMethod);
         Assert.Equal(automatic.Days, undone.Days);
     }
 
@@ -88,8 +91,8 @@ public sealed class MethodTests : IAsyncLifetime
 
         // One product is too few to learn from.
         await Ops.FixMethodAsync("tea", "boosted-mean");
-        var warned = await Eventually.ReadAsync(
-            () => _shop.ReadAsync<Warned>("/v1/products/tea/forecast"), one => one.Warning is not null);
+        await _shop.SettleAsync();
+        var warned = await _shop.ReadAsync<Warned>("/v1/products/tea/forecast");
         Assert.StartsWith("The fixed method boosted-mean is not learnt", warned.Warning, StringComparison.Ordinal);
     }
 

@@ -54,7 +54,7 @@ public sealed class PlanCommandTests : IAsyncLifetime
         await Shop.SellAsync("tea", days: 3, _ => 1);
         var price = new Money { Amount = 999, Currency = "GBP", BaseAmount = 999, BaseCurrency = "GBP" };
         await Shop.PublishAsync(Shop.Product("tea", stock: 5) with { Price = price });
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 1);
+        await Shop.ConsumedAsync();
         (string What, string Sheet, string Stored)[] sheets =
         [
             ("promotions", "id;discount;firstDay;lastDay\nadvent;20 %;2026-12-01;2026-12-07",

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Ecom.Testing;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -25,7 +24,7 @@ public sealed class PlanFileTests : IAsyncLifetime
             });
         }
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 3);
+        await Shop.ConsumedAsync();
     }
 
     public async Task DisposeAsync() => await Shop.DisposeAsync();

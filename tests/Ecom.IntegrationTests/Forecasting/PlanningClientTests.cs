@@ -30,11 +30,10 @@ public sealed class PlanningClientTests
 
         // Nothing sells in the next four weeks but one order of 70.
         await shop.PublishAsync(Order("later", "tea", 70, LastDay.AddDays(28)));
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("order_lines where order_id = 'later'") == 1);
+        await shop.ConsumedAsync();
         await shop.PassAsync(28);
         await shop.ForecastAllAsync();
-        var all = await Eventually.ReadAsync(
-            async () => await read.GetAccuracyAsync("product", days: 60).ToListAsync(), rows => rows.Count > 0);
+        var all = await read.GetAccuracyAsync("product", days: 60).ToListAsync();
         var accuracy = Assert.Single(all, row => row.Group == "tea");
         Assert.Equal((1, 70), (accuracy.Forecasts, accuracy.Sold));
         Assert.Equal((accuracy.Expected - 70) / 70, accuracy.Wape!.Value, 1e-6);
@@ -126,8 +125,6 @@ public sealed class PlanningClientTests
             }));
         }
 
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == products.Length
-            && await shop.CountAsync("order_lines") == Days * products.Length);
         await shop.ForecastAllAsync();
     }
 

@@ -4,7 +4,6 @@ using System.Text.Json;
 using Ecom.Client;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting.Sales;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -178,8 +177,7 @@ public sealed class PriceAdviceTests : IAsyncLifetime
             order = order with { Lines = [order.Lines[0] with { UnitPrice = Pence(price) }] };
             return sales.AddAsync(change(order, price), default);
         }));
-        await Eventually.BeTrueAsync(async () =>
-            await _shop.CountAsync($"products where product_id = '{id}' and coalesce(group_id, '') = '{group}'") == 1);
+        await _shop.ConsumedAsync();
     }
 
     private async Task<double?> ReadElasticityAsync(string id) =>

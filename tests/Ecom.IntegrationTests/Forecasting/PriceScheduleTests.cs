@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Ecom.Algorithms.Pricing;
 using Ecom.Client;
 using Ecom.Contracts.Orders;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -106,7 +105,7 @@ public sealed class PriceScheduleTests : IAsyncLifetime
             });
         }
 
-        await Eventually.BeTrueAsync(async () => await _shop.CountAsync("order_lines") == 84);
+        await _shop.ConsumedAsync();
         var result = await ReadResultAsync();
         Assert.Equal("The higher price earned about 17% more profit, so adopt it.", (string?)result["conclusion"]);
         Assert.Equal(-1, (double)result["elasticity"]!["expected"]!, 0.02);
@@ -127,8 +126,7 @@ public sealed class PriceScheduleTests : IAsyncLifetime
             });
         }
 
-        await Eventually.BeTrueAsync(async () =>
-            await _shop.CountAsync("products where group_id is not null") == products.Length);
+        await _shop.ConsumedAsync();
     }
 
     private async Task<JsonNode> PostAsync(string path, object? body, int status)

@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Client;
 using Ecom.Contracts.Orders;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -28,7 +27,7 @@ public sealed class PriceTests : IAsyncLifetime
         _running = await StartAsync(("Forecasting:RefreshInterval", "30.00:00:00"));
         await Task.WhenAll(Enumerable.Range(0, Days).SelectMany(SoldOn).Select(Shop.PublishAsync));
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == _unitsByProduct.Count * Days);
+        await Shop.ConsumedAsync();
 
         // List prices that arrive after the orders and the first forecast still apply to those orders.
         await Shop.ForecastAllAsync();
@@ -42,7 +41,6 @@ public sealed class PriceTests : IAsyncLifetime
             });
         }
 
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("price_changes") == _unitsByProduct.Count);
         await Shop.ForecastAllAsync();
     }
 
@@ -77,8 +75,8 @@ public sealed class PriceTests : IAsyncLifetime
         {
             category = "Drinks", discount = 0.25, firstDay = "2026-11-25", lastDay = "2026-12-01",
         });
-        var promoted = await Eventually.ReadAsync(
-            () => Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"), f => f.Next28Days > 320);
+        await Shop.SettleAsync();
+        var promoted = await Shop.ReadAsync<Forecast>("/v1/products/tea/forecast");
         Assert.InRange(promoted.Next28Days, 330, 370);
         Assert.Equal(2, promoted.Days[5].Expected / promoted.Days[12].Expected, 0.3);
         Assert.Equal(280, (await Shop.ReadAsync<Forecast>("/v1/products/pen/forecast")).Next28Days * 10 / 8, 15.0);
@@ -114,8 +112,9 @@ public sealed class PriceTests : IAsyncLifetime
         Assert.True(sent.IsSuccessStatusCode, await sent.Content.ReadAsStringAsync());
 
         // Twice as much in the second half of four weeks.
-        var forecast = await Eventually.ReadAsync(
-            () => Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"), f => f.Next28Days > 320);
+        await Shop.SettleAsync();
+        var forecast = await Shop.ReadAsync<Forecast>("/v1/products/tea/forecast");
+        Assert.True(forecast.Next28Days > 320);
         Assert.Equal(2, forecast.Days[14].Expected / forecast.Days[13].Expected, 0.3);
         Assert.Equal(0, (await Shop.ReadAsync<JsonElement>("/v1/products/tea/forecast"))
             .GetProperty("promotedDays").GetInt32());
@@ -147,8 +146,8 @@ public sealed class PriceTests : IAsyncLifetime
 
         using var gone = await ops.DeleteAsync(Planned);
         Assert.Equal(HttpStatusCode.NoContent, gone.StatusCode);
-        await Eventually.ReadAsync(
-            () => Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"), f => f.Next28Days < 300);
+        await Shop.SettleAsync();
+        Assert.True((await Shop.ReadAsync<Forecast>("/v1/products/tea/forecast")).Next28Days < 300);
     }
 
     [Fact]
@@ -196,13 +195,11 @@ public sealed class PriceTests : IAsyncLifetime
             await Shop.PublishAsync(Order($"later-{day}", "tea", 7, LastDay.AddDays(day)));
         }
 
-        await Eventually.BeTrueAsync(
-            async () => await Shop.CountAsync("order_lines") == (_unitsByProduct.Count * Days) + 28);
+        await Shop.ConsumedAsync();
         await Shop.PassAsync(28);
         await Shop.ForecastAllAsync();
-        var rows = await Eventually.ReadAsync(
-            () => Shop.ReadAsync<JsonElement>("/v1/accuracy?by=product"),
-            response => response.GetArrayLength() == _unitsByProduct.Count);
+        var rows = await Shop.ReadAsync<JsonElement>("/v1/accuracy?by=product");
+        Assert.Equal(_unitsByProduct.Count, rows.GetArrayLength());
 
         var tea = rows[0];
         Assert.Equal(("tea", 196), (tea.GetProperty("group").GetString(), tea.GetProperty("sold").GetInt32()));
@@ -236,19 +233,19 @@ public sealed class PriceTests : IAsyncLifetime
 
         // An invalid price does not cause an order to be lost.
         await Shop.PublishAsync(Shop.Product("gold", stock: 1) with { Price = Pence(1_000_000_000_000_000) });
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products where product_id = 'gold'") == 1);
+        await Shop.ConsumedAsync();
         await Shop.PublishAsync(Order("gold", "gold", 100_000, LastDay));
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines where product_id = 'gold'") == 1);
+        await Shop.SettleAsync();
+        Assert.Equal(1, await Shop.CountAsync("order_lines where product_id = 'gold'"));
 
         // Twice eight a day for one week of four.
-        await Eventually.ReadAsync(
-            () => Shop.ReadAsync<Forecast>("/v1/products/pen/forecast"), f => f.Next28Days is > 270 and < 290);
+        Assert.InRange((await Shop.ReadAsync<Forecast>("/v1/products/pen/forecast")).Next28Days, 270, 290);
         await Shop.PassAsync(8);
         await Shop.PublishAsync(Order("seen", "pen", 100, LastDay.AddDays(2)));
-        var kept = await Eventually.ReadAsync(
-            () => Shop.ReadAsync<JsonElement>("/v1/corrections?productId=pen"),
-            all => all[0].GetProperty("sold") is { ValueKind: JsonValueKind.Number } sold && sold.GetInt32() > 0);
+        await Shop.SettleAsync();
+        var kept = await Shop.ReadAsync<JsonElement>("/v1/corrections?productId=pen");
 
+        Assert.True(kept[0].GetProperty("sold").GetInt32() > 0);
         Assert.True(kept[0].GetProperty("hasHelped").GetBoolean());
         Assert.Equal(112, kept[0].GetProperty("corrected").GetDouble(), 6.0);
         Assert.Equal(("client-ops", "on television"), (

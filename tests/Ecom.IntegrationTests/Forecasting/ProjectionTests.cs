@@ -4,7 +4,6 @@ using System.Text.Json;
 using Ecom.Client;
 using Ecom.Contracts.Catalogue;
 using Ecom.Forecasting.Sales;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -30,7 +29,6 @@ public sealed class ProjectionTests : IAsyncLifetime
         _running = await StartAsync();
         await Task.WhenAll(Enumerable.Range(0, 60).Select(back =>
             Shop.PublishAsync(Order($"o{back}", "tea", 10, LastDay.AddDays(-back)) with { Backfill = true })));
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == 60);
         await Shop.ForecastAllAsync();
     }
 
@@ -141,14 +139,14 @@ public sealed class ProjectionTests : IAsyncLifetime
 
         await SendAsync(Tea(11));
         await SendAsync(Shop.Product("kit", 0) with { Components = [new() { ProductId = "tea", Quantity = 2 }] });
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("bundle_parts") == 1);
         await Shop.PublishAsync(Order("loose", "tea", 14, Shop.Clock.Now.AddSeconds(1)));
         await Shop.PublishAsync(Order("kits", "kit", 3, Shop.Clock.Now.AddSeconds(1)));
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == 62);
+        await Shop.ConsumedAsync();
         Assert.Equal(-9, await ReadStockAsync());
         Assert.Contains("9 owed to customers", (await FindProposalAsync())?.Reason, StringComparison.Ordinal);
         await Shop.PublishAsync(Cancellation("kits"));
-        await Eventually.ReadAsync(ReadHealthAsync, health => health.BackOrders == 3);
+        await Shop.SettleAsync();
+        Assert.Equal(3, (await ReadHealthAsync()).BackOrders);
 
         await Shop.PassAsync(31);
         await RecountAsync();
@@ -172,11 +170,10 @@ public sealed class ProjectionTests : IAsyncLifetime
     public async Task A_delivery_is_recognised_although_imported_bundles_have_used_most_of_it()
     {
         await SendAsync(Shop.Product("kit", 0) with { Components = [new() { ProductId = "tea", Quantity = 9 }] });
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("bundle_parts") == 1);
         await SendAsync(Tea(20));
         var order = await OrderAsync(100, days: 1);
         await Shop.PublishAsync(Order("kits", "kit", 10, Shop.Clock.Now) with { Backfill = true });
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("order_lines") == 61);
+        await Shop.ConsumedAsync();
         await SendAsync(Tea(30));
 
         await Buyer.ReceivePurchaseOrderAsync(order, 100);
@@ -189,8 +186,7 @@ public sealed class ProjectionTests : IAsyncLifetime
     private async Task SendAsync(ProductChanged product)
     {
         await Shop.PublishAsync(product);
-        await Eventually.BeTrueAsync(async () =>
-            await Shop.CountAsync($"products where version = {product.Version}") > 0);
+        await Shop.ConsumedAsync();
         Shop.Clock.Now += TimeSpan.FromSeconds(1);
     }
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Ecom.Testing;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -119,7 +118,7 @@ public sealed class PurchaseOrderTests : IAsyncLifetime
     public async Task An_invalid_purchase_order_is_rejected()
     {
         await Shop.PublishAsync(Shop.Product("tea", stock: 5));
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 1);
+        await Shop.ConsumedAsync();
 
         await RejectAsync(Orders, """{"productId":"tee","quantity":1}""", "Neither catalogue nor sales know");
         await RejectAsync(Orders, """{"productId":"tea","quantity":0}""", "quantity must be 1");

@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Client;
-using Ecom.Testing;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -43,8 +42,7 @@ public sealed class PurchasingShop : IAsyncLifetime
             $"Supplier,Name,Address,Currency,Min order value,Lead time\n{id},{id} Ltd,Gifu,JPY,900000,{leadTimeDays}");
         await UploadAsync(
             "supply", $"SKU,Vendor,Vendor SKU,Supplier price,Unit cost\n{cup},{id},K-1,350,\n{jug},{id},,,5.30");
-        await Eventually.BeTrueAsync(async () =>
-            await Running.CountAsync($"products where product_id in ('{cup}', '{jug}')") == 2);
+        await Running.ConsumedAsync();
         return (cup, jug);
     }
 

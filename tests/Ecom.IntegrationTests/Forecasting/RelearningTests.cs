@@ -2,7 +2,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -93,7 +92,8 @@ public sealed class RelearningTests : IAsyncLifetime
         await _shop.PassAsync(days: 1);
         var after = await LearnAsync();
 
-        await Eventually.BeTrueAsync(async () => await _shop.CountAsync("accuracy_falls") == 1);
+        await _shop.SettleAsync();
+        Assert.Equal(1, await _shop.CountAsync("accuracy_falls"));
         await _shop.RestartAsync("Forecasting:RefreshInterval", "30.00:00:00");
         Assert.NotEqual(before, after, 0.01);
         Assert.Equal(await LearnAsync(), after, 1e-9);
@@ -128,8 +128,7 @@ public sealed class RelearningTests : IAsyncLifetime
             ChangedAt = LastDay.AddDays(-daysBack),
         };
         await _shop.PublishAsync(sent);
-        await Eventually.BeTrueAsync(async () =>
-            await _shop.CountAsync($"products where version = {sent.Version}") > 0);
+        await _shop.ConsumedAsync();
     }
 
     private async Task RunAsync(string sql)

@@ -67,7 +67,7 @@ public sealed class ReturnTests(PurchasingShop shop) : IClassFixture<PurchasingS
 
         await _shop.PublishAsync(SampleOrder.Replace(Order("skirt-10", "skirt", 10, LastDay.AddDays(-10))));
         await _shop.PublishAsync(Cancellation("skirt-11"));
-        await WaitAsync("return_versions, cancelled_orders", 1);
+        await AssertCountAsync("return_versions, cancelled_orders", 1);
         await store.SaveAsync(OrderReturns.From(Refund("skirt", 10, 5)), default);
         await store.SaveAsync(OrderReturns.From(Refund("skirt", 12, 5)), default);
         await store.SaveAsync(OrderReturns.From(Refund("skirt", 13, 5) with { RefundId = "x", Lines = [] }), default);
@@ -79,7 +79,7 @@ public sealed class ReturnTests(PurchasingShop shop) : IClassFixture<PurchasingS
     public async Task Returns_since_the_last_stock_report_are_counted_on()
     {
         await _shop.PublishAsync(_shop.Product("belt", 45) with { ChangedAt = LastDay.AddDays(-3) });
-        await WaitAsync("products where product_id = 'belt'", 1);
+        await AssertCountAsync("products where product_id = 'belt'", 1);
 
         var belt = await SellAsync("belt", 5, refund => refund);
 
@@ -98,7 +98,7 @@ public sealed class ReturnTests(PurchasingShop shop) : IClassFixture<PurchasingS
         Assert.Empty((await _api.GetStockProjectionAsync("scarf")).Deliveries);
 
         await _shop.PublishAsync(Refund("scarf", 10, 8) with { RefundedAt = _shop.Clock.Now });
-        await WaitAsync("return_lines where product_id = 'scarf'", 1);
+        await AssertCountAsync("return_lines where product_id = 'scarf'", 1);
 
         Assert.Single((await _api.GetStockProjectionAsync("scarf")).Deliveries);
         await _api.ReceivePurchaseOrderAsync((Guid)order["orderId"]!, 12);
@@ -123,7 +123,7 @@ public sealed class ReturnTests(PurchasingShop shop) : IClassFixture<PurchasingS
         await Task.WhenAll(
             Enumerable.Range(10, 110).Select(age => _shop.PublishAsync(change(Refund(id, age, returned)))));
         await _shop.SellAsync(id, 120, _ => 10);
-        await WaitAsync($"return_lines where product_id = '{id}'", 110);
+        await AssertCountAsync($"return_lines where product_id = '{id}'", 110);
         return await LearnAsync(id);
     }
 
@@ -135,6 +135,9 @@ public sealed class ReturnTests(PurchasingShop shop) : IClassFixture<PurchasingS
         return await _api.GetStockProjectionAsync(id);
     }
 
-    private Task WaitAsync(string rows, int count) =>
-        Eventually.BeTrueAsync(async () => await _shop.CountAsync(rows) == count);
+    private async Task AssertCountAsync(string rows, int count)
+    {
+        await _shop.ConsumedAsync();
+        Assert.Equal(count, await _shop.CountAsync(rows));
+    }
 }

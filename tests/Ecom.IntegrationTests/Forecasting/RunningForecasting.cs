@@ -1,12 +1,11 @@
+using System.Net;
 using System.Net.Http.Json;
-using System.Text.Json;
 using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting.Refresh;
 using Ecom.Forecasting.Reorders;
-using Ecom.IntegrationTests.Infrastructure;
 using Ecom.IntegrationTests.Lending;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -22,9 +21,10 @@ internal sealed class RunningForecasting : IAsyncDisposable
 {
     public static readonly DateTimeOffset LastDay = new(2026, 11, 20, 12, 0, 0, TimeSpan.Zero);
 
+    private readonly ConsumedMessages _messages = new();
     private LentHost _host = null!;
+    private ConnectHandle _observer = null!;
     private int _versions;
-    private bool _hasNewSales;
 
     public SetClock Clock { get; } = new(LastDay.AddHours(20));
 
@@ -44,6 +44,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
 
         var shop = new RunningForecasting();
         shop._host = await LentHost.BorrowAsync("forecasting", shop.Clock, configuration);
+        shop._observer = shop.Observe(shop.Service);
         return shop;
     }
 
@@ -58,12 +59,26 @@ internal sealed class RunningForecasting : IAsyncDisposable
         return await StartAsync([("ConnectionStrings:Postgres", database), .. more]);
     }
 
-    public Task<ServiceHost> StartReplicaAsync() => _host.StartReplicaAsync();
+    public async Task<ServiceHost> StartReplicaAsync()
+    {
+        var replica = await _host.StartReplicaAsync();
+        Observe(replica);
+        return replica;
+    }
 
     /// <summary>Restarts the service with a changed setting.</summary>
-    public Task RestartAsync(string setting, string value) => _host.RestartAsync(() => _host.Settings[setting] = value);
+    public async Task RestartAsync(string setting, string value)
+    {
+        await ConsumedAsync();
+        await _host.RestartAsync(() => _host.Settings[setting] = value);
+        Observe(Service);
+    }
 
-    public async ValueTask DisposeAsync() => await _host.ReturnAsync();
+    public async ValueTask DisposeAsync()
+    {
+        _observer.Disconnect();
+        await _host.ReturnAsync();
+    }
 
     /// <summary>
     /// Publishes one order a day, ending on <see cref="LastDay"/> or the given number of days before it.
@@ -75,36 +90,51 @@ internal sealed class RunningForecasting : IAsyncDisposable
             var day = LastDay.AddDays(-back);
             return PublishAsync(Order($"{product}-{back}", product, unitsOn(day), day));
         }));
-
-        // Wait for all orders, because a forecast from only some would differ.
-        await Eventually.BeTrueAsync(async () =>
-            await CountAsync($"order_lines where product_id = '{product}'") >= days);
-        _hasNewSales = true;
+        await ConsumedAsync();
     }
 
-    public async Task PublishAsync<T>(T message)
-        where T : class =>
-        await Service.Services.GetRequiredService<IBus>().Publish(message);
+    public Task PublishAsync<T>(T message)
+        where T : class
+    {
+        var id = Guid.NewGuid();
+        _messages.Expect(id);
+        return Service.Services.GetRequiredService<IBus>().Publish(message, context => context.MessageId = id);
+    }
 
-    /// <summary>Repeats the forecast run until the product's forecast meets the condition.</summary>
+    /// <summary>Waits until all published messages are consumed.</summary>
+    public Task ConsumedAsync() => _messages.WaitAsync();
+
+    /// <summary>Waits until the service is quiet.</summary>
+    public async Task SettleAsync()
+    {
+        await ConsumedAsync();
+
+        // The updates of forecasts pause in proportion to their duration.
+        await Eventually.BeTrueAsync(async () => await CountAsync("stale_forecasts") == 0);
+        await _host.SettleAsync();
+    }
+
+    /// <summary>Runs a forecast on all current data, and asserts that the product's meets a condition.</summary>
     public async Task<Forecast> ForecastAsync(string product, Func<Forecast, bool> fits)
     {
-        // The first order starts a run automatically, and its forecast from a few days could also meet the condition.
-        if (_hasNewSales)
-        {
-            _hasNewSales = false;
-            await ForecastAllAsync();
-        }
-
-        return (await ReadForecastAsync(product, forecast => forecast is not null && fits(forecast)))!;
+        await ForecastAllAsync();
+        var forecast = await ReadAsync<Forecast>($"/v1/products/{product}/forecast");
+        Assert.True(fits(forecast), $"{forecast}");
+        return forecast;
     }
 
-    /// <summary>Repeats the forecast run until the product has no forecast.</summary>
-    public Task NoForecastAsync(string product) => ReadForecastAsync(product, forecast => forecast is null);
+    /// <summary>Runs a forecast on all current data, and asserts that the product gets none.</summary>
+    public async Task NoForecastAsync(string product)
+    {
+        await ForecastAllAsync();
+        using var response = await Service.CreateClient("read").GetAsync($"/v1/products/{product}/forecast");
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+    }
 
     /// <summary>Runs a forecast on all current data.</summary>
     public async Task ForecastAllAsync()
     {
+        await ConsumedAsync();
         await PassAsync(0);
         using var run = await Service.CreateClient("ops").PostAsync("/v1/forecast-runs", null);
         await JobCycle.RunAsync<ForecastJob>(Service);
@@ -122,10 +152,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
     /// <summary>Waits until the service is quiet, and asserts that its proposals meet a condition.</summary>
     public async Task<List<Proposal>> ReadProposalsAsync(Func<List<Proposal>, bool> fits, string query = "")
     {
-        // The updates of forecasts pause in proportion to their duration.
-        await Eventually.BeTrueAsync(async () =>
-            await Quiet.DescribeWorkAsync([Service]) is "" && await CountAsync("stale_forecasts") == 0);
-        await Quiet.SettleAsync(Service);
+        await SettleAsync();
         var proposals = await ReadAsync<List<Proposal>>($"/v1/reorder-proposals{query}");
         Assert.True(fits(proposals), $"The proposals are: {string.Join('\n', proposals)}");
         return proposals;
@@ -139,8 +166,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
     public async Task StockAsync(string product, int stock)
     {
         await PublishAsync(Product(product, stock));
-        await Eventually.BeTrueAsync(async () =>
-            await CountAsync($"products where product_id = '{product}' and told_stock = {stock}") == 1);
+        await ConsumedAsync();
         await ReviseAsync();
     }
 
@@ -193,20 +219,8 @@ internal sealed class RunningForecasting : IAsyncDisposable
         PartitionKey = product,
     };
 
-    private Task<Forecast?> ReadForecastAsync(string product, Func<Forecast?, bool> fits)
-    {
-        var (read, ops) = (Service.CreateClient("read"), Service.CreateClient("ops"));
-        return Eventually.ReadAsync(
-            async () =>
-            {
-                using var run = await ops.PostAsync("/v1/forecast-runs", null);
-                using var response = await read.GetAsync($"/v1/products/{product}/forecast");
-                return response.IsSuccessStatusCode
-                    ? await response.Content.ReadFromJsonAsync<Forecast>(JsonSerializerOptions.Web)
-                    : null;
-            },
-            fits);
-    }
+    private ConnectHandle Observe(ServiceHost service) =>
+        service.Services.GetRequiredService<IBus>().ConnectConsumeObserver(_messages);
 }
 
 internal sealed record Forecast(

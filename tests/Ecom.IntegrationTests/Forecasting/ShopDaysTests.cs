@@ -20,6 +20,7 @@ public sealed class ShopDaysTests
 
         await ExpectAsync(DayOfWeek.Sunday);
         await File.WriteAllTextAsync(file, """{"timeZone":"America/New_York"}""");
+        await shop.SettleAsync();
         await ExpectAsync(DayOfWeek.Saturday);
 
         async Task ExpectAsync(DayOfWeek day)

@@ -1,5 +1,4 @@
 using System.Net;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -30,7 +29,7 @@ public sealed class StockHealthTests
             });
         }
 
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == stocks.Length);
+        await shop.ConsumedAsync();
         foreach (var product in selling)
         {
             await shop.ForecastAsync(product, f => f.Next28Days > (product == "leaves" ? 5 : 55.5));
@@ -69,7 +68,7 @@ public sealed class StockHealthTests
             await shop.PublishAsync(shop.Product($"p{at}", stock: 5));
         }
 
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == 60);
+        await shop.ConsumedAsync();
 
         Assert.Equal(50, (await shop.ReadAsync<List<Health>>("/v1/stock-health")).Count);
         var client = shop.Service.CreateClient("read");

@@ -24,9 +24,7 @@ public sealed class StockTests
         await shop.PublishAsync(Order("void", "tea", 9, sent.AddHours(1)));
         await shop.PublishAsync(Order("history", "tea", 5, sent.AddHours(1)) with { Backfill = true });
         await shop.PublishAsync(Cancellation("void"));
-        await Eventually.BeTrueAsync(async () =>
-            await shop.CountAsync("order_lines") == 4 && await shop.CountAsync("cancelled_orders") == 1
-            && await shop.CountAsync("products") == 1);
+        await shop.ConsumedAsync();
         shop.Clock.Now = sent.AddDays(1);
 
         Assert.Equal(17, await RefreshStockAsync(shop));
@@ -34,25 +32,25 @@ public sealed class StockTests
 
         // The shop sends the complete product, whichever field changed.
         await shop.PublishAsync(shop.Product("tea", stock: 20) with { Name = "Green tea" });
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where name = 'Green tea'") == 1);
+        await shop.ConsumedAsync();
         Assert.Equal(17, await RefreshStockAsync(shop));
         Assert.Equal([null, 17, 17], await ReadDaysAsync(shop));
 
         // A restocked product may have the same stock as before.
         await shop.PublishAsync(shop.Product("tea", stock: 20) with { StockReportedAt = sent.AddHours(2) });
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 20") == 1);
+        await shop.ConsumedAsync();
         Assert.Equal(20, await RefreshStockAsync(shop));
         Assert.Equal([null, 20, 20], await ReadDaysAsync(shop));
 
         await shop.PublishAsync(shop.Product("tea", stock: 50));
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 50") == 1);
+        await shop.ConsumedAsync();
         Assert.Equal(50, await RefreshStockAsync(shop));
         Assert.Equal([null, 20, 50], await ReadDaysAsync(shop));
 
         // Undoing an import restores the earlier report.
         await shop.PublishAsync(
             shop.Product("tea", stock: 20) with { StockReportedAt = sent.AddHours(2), Backfill = true });
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where stock = 20") == 1);
+        await shop.ConsumedAsync();
         Assert.Equal([null, 20, 20], await ReadDaysAsync(shop));
 
         var client = shop.Service.CreateClient("read");
@@ -67,7 +65,7 @@ public sealed class StockTests
     {
         await using var shop = await StartAsync();
         await shop.PublishAsync(shop.Product("tea", stock: 20));
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products") == 1);
+        await shop.ConsumedAsync();
         await using var connection = await shop.Service.Services.GetRequiredService<NpgsqlDataSource>()
             .OpenConnectionAsync();
         const string Sell = """

@@ -1,6 +1,5 @@
 using Ecom.Client;
 using Ecom.Contracts;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 
@@ -54,7 +53,7 @@ public sealed class SupplierCostTests
         var pound = new Money { Amount = 100, Currency = "GBP", BaseAmount = 100, BaseCurrency = "GBP" };
         await shop.PublishAsync(shop.Product("tea", stock: 5) with { Cost = pound });
         await shop.PublishAsync(shop.Product("chai", stock: 5) with { Cost = pound });
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("products where cost = 100") == 2);
+        await shop.ConsumedAsync();
 
         // 45 units each: tea at its own cost, chai at the catalogue cost, and the others at an unknown cost.
         Assert.Equal(

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Ecom.Testing;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -62,7 +61,7 @@ public sealed class SupplierTests : IAsyncLifetime
     public async Task A_supplier_with_open_orders_cannot_be_deleted()
     {
         await Shop.PublishAsync(Shop.Product("tea", stock: 5));
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products") == 1);
+        await Shop.ConsumedAsync();
         using var sent = await PutAsync(Assam, new { name = "Assam", leadTimeDays = 5 });
         using var named = await PutAsync("/v1/products/tea/supply", new { supplier = "Assam Ltd" });
         var client = Shop.Service.CreateClient("ops");

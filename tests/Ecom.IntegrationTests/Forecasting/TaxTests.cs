@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Shops;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -41,7 +40,7 @@ public sealed class TaxTests
             await shop.PublishAsync(order with { Country = country, Lines = [order.Lines[0] with { TaxRate = rate }] });
         }
 
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("order_lines where length(order_id) = 2") == 2);
+        await shop.ConsumedAsync();
         Assert.Equal(11_121, (long)(await ReadAsync("products/kettle/prices"))["netPrice"]!);
 
         Task<JsonNode> ReadAsync(string path) => shop.ReadAsync<JsonNode>($"/v1/{path}");

@@ -1,6 +1,5 @@
 using Ecom.Client;
 using Ecom.Forecasting.Demand;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -75,7 +74,8 @@ public sealed class UpdateTests : IAsyncLifetime
         Assert.Equal(1, await _shop.CountAsync("forecasts where product_id = 'mug' and history_days = 0"));
 
         await _shop.PublishAsync(Cancellation("first"));
-        await Eventually.BeTrueAsync(async () => await _shop.CountAsync("forecasts") == 1);
+        await _shop.SettleAsync();
+        Assert.Equal(1, await _shop.CountAsync("forecasts"));
         await AssertUndisturbedAsync();
     }
 
@@ -84,8 +84,7 @@ public sealed class UpdateTests : IAsyncLifetime
     {
         await _shop.PublishAsync(Order("imported", "pot", 28, LastDay) with { Backfill = true });
         await _shop.PublishAsync(Cancellation("tea-3") with { Backfill = true });
-        await Eventually.BeTrueAsync(async () =>
-            await _shop.CountAsync("order_lines, cancelled_orders where product_id = 'pot'") == 1);
+        await _shop.ConsumedAsync();
 
         await _shop.PublishAsync(Order("live", "mug", 1, LastDay));
 
@@ -130,10 +129,14 @@ public sealed class UpdateTests : IAsyncLifetime
 
     private async Task<ProductForecast> ExpectAsync(string product, int? units)
     {
-        await Eventually.BeTrueAsync(
-            async () => await _shop.CountAsync($"forecasts where product_id = '{product}'"
-                + (units is null ? "" : $" and abs(next28_days - {units}) < 1e-6")) == 1);
-        return await new PlanningClient(_shop.Service.CreateClient("read")).GetForecastAsync(product);
+        await _shop.SettleAsync();
+        var forecast = await new PlanningClient(_shop.Service.CreateClient("read")).GetForecastAsync(product);
+        if (units is { } expected)
+        {
+            Assert.Equal(expected, forecast.Next28Days, 1e-6);
+        }
+
+        return forecast;
     }
 
     private Task<LearntShop> LearntAsync() =>

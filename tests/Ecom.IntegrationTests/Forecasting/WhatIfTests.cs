@@ -125,9 +125,9 @@ public sealed class WhatIfTests : IAsyncLifetime
     {
         await SellAsync(stock: 5);
         await SeedAsync(Known);
-        await Eventually.ReadAsync(
-            () => Shop.ReadAsync<List<ReorderProposal>>("/v1/reorder-proposals"),
-            list => list.Any(one => one.RevenueAtRisk == (84 - 5) * 1000));
+        await Shop.SettleAsync();
+        var proposals = await Shop.ReadAsync<List<ReorderProposal>>("/v1/reorder-proposals");
+        Assert.Contains(proposals, one => one.RevenueAtRisk == (84 - 5) * 1000);
 
         using var response = await Shop.Service.CreateClient("read").PostAsJsonAsync(
             "/v1/promotions/preview", new { discount = 0.5, firstDay = "2026-12-15", lastDay = "2026-12-18" });
@@ -206,7 +206,6 @@ public sealed class WhatIfTests : IAsyncLifetime
         {
             Price = Pence(1000), Cost = cost is { } known ? Pence(known) : null, AvailableUntil = until,
         });
-        await Eventually.BeTrueAsync(async () => await Shop.CountAsync("products where price = 1000") == 1);
         await Shop.ForecastAllAsync();
     }
 

@@ -12,7 +12,6 @@ using Ecom.Fraud.Features;
 using Ecom.Fraud.Screening;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -44,7 +43,8 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         var alert = await ReadAsync(alertId);
         Assert.Equal((20, 20 * 5_000L, 20), (alert.Occurrences, alert.AmountAtRisk.BaseAmount, alert.Version));
         Assert.Equal(FraudSeverity.Critical, alert.Severity);
-        var heard = await Eventually.ReadAsync(() => QueuedAsync(alertId), events => events.Count == 20);
+        await fixture.SettleAsync();
+        var heard = await QueuedAsync(alertId);
         Assert.Equal(Enumerable.Range(1, 20), heard.Select(one => one.Version));
         Assert.Equal(20, heard.Select(one => one.PaymentId).Distinct().Count());
         Assert.Equal("alert.raised.high", heard[0].RoutingKey);
@@ -155,7 +155,8 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
             [null, "acknowledged", "assigned", "resolved"],
             events.Select(one => one.Data.TryGetProperty("change", out var change) ? change.GetString() : null));
         Assert.Equal([null, .. Enumerable.Repeat("client-fraud", 3)], events.Select(one => one.By));
-        await Eventually.ReadAsync(() => QueuedAsync(alert.Raised.AlertId), heard => heard.Count == 4);
+        await fixture.SettleAsync();
+        Assert.Equal(4, (await QueuedAsync(alert.Raised.AlertId)).Count);
     }
 
     [Fact]
@@ -200,8 +201,8 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
             EventId = Guid.NewGuid(), CustomerId = "shared-c6", RequestedAt = _now, PartitionKey = "shared-c6",
         };
         await fixture.PublishAsync(erased.EventId, erased);
-        await Eventually.BeTrueAsync(async () =>
-            (await _client.GetAsync("/v1/decisions/shared-6")).StatusCode == HttpStatusCode.NotFound);
+        await fixture.SettleAsync();
+        Assert.Equal(HttpStatusCode.NotFound, (await _client.GetAsync("/v1/decisions/shared-6")).StatusCode);
 
         Assert.Equal("shared-7", (await ReadAsync(alertId!.Value)).Raised.PaymentId);
         Assert.Empty(await QueryAsync<string>("select body from alerts where body like '%shared-c6%'"));

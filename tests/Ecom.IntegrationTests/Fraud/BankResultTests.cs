@@ -162,13 +162,15 @@ public sealed class BankResultTests(BankResultFixture fixture) : IClassFixture<B
     public async Task A_result_on_the_bus_waits_for_its_payment_and_an_event_adds_to_it()
     {
         await fixture.PublishAsync(Guid.NewGuid(), new BankResultReported { PaymentId = _id, CodeCheck = "mismatch" });
-        await Eventually.BeTrueAsync(() => QueryAsync("select true from waiting_bank_results where payment_id = @id"));
+        await fixture.SettleAsync();
+        Assert.True(await QueryAsync("select true from waiting_bank_results where payment_id = @id"));
         await AssessAsync(Small);
         var payment = FraudFixture.Payment(_id, _id, _id, TimeProvider.System.GetUtcNow());
         await fixture.PublishAsync(payment.EventId, payment with { AddressCheck = "match" });
 
-        var decision = await Eventually.ReadAsync(
-            () => GetAsync($"/v1/decisions/{_id}"), found => found["revisions"]!.AsArray().Count == 3);
+        await fixture.SettleAsync();
+        var decision = await GetAsync($"/v1/decisions/{_id}");
+        Assert.Equal(3, decision["revisions"]!.AsArray().Count);
         Assert.Equal(("Review", "match"), ($"{decision["decision"]}", $"{decision["texts"]!["address_check"]}"));
     }
 
@@ -185,7 +187,8 @@ public sealed class BankResultTests(BankResultFixture fixture) : IClassFixture<B
         var (eventId, now) = (Guid.NewGuid(), TimeProvider.System.GetUtcNow());
         await fixture.PublishAsync(
             eventId, new CustomerErased { EventId = eventId, CustomerId = _id, RequestedAt = now, PartitionKey = _id });
-        await Eventually.BeTrueAsync(() => QueryAsync("select count(*) = 0 from alert_events where body ~ @id"));
+        await fixture.SettleAsync();
+        Assert.True(await QueryAsync("select count(*) = 0 from alert_events where body ~ @id"));
         await RejectAsync(_wrongCode, HttpStatusCode.NotFound, "erased");
     }
 

@@ -52,8 +52,9 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         Assert.Equal(1, await CountAsync($"cases where merged_into = '{alert.CaseId}' and state = 'merged'"));
         Assert.Equal(4, await CountAsync($"alert_payments where alert_id = '{first}'"));
 
-        var heard = await Eventually.ReadAsync(
-            () => QueuedAsync(first.Value, second.Value), events => events.Count == 5);
+        await fixture.SettleAsync();
+        var heard = await QueuedAsync(first.Value, second.Value);
+        Assert.Equal(5, heard.Count);
         Assert.Equal(
             [(first, 1, null), (second, 1, null), (first, 2, "escalated"), (second, 2, "merged")],
             heard.Take(4).Select(one => ((Guid?)one.AlertId, one.Version, Text(one, "change"))));
@@ -327,8 +328,8 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
             EventId = Guid.NewGuid(), CustomerId = customer, RequestedAt = _now, PartitionKey = customer,
         };
         await fixture.PublishAsync(erased.EventId, erased);
-        await Eventually.BeTrueAsync(async () =>
-            await CountAsync($"decisions where customer_id = '{customer}'") == 0);
+        await fixture.SettleAsync();
+        Assert.Equal(0, await CountAsync($"decisions where customer_id = '{customer}'"));
     }
 
     private async Task<Alert> ReadAsync(Guid alertId) =>

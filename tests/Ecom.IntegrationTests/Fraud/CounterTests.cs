@@ -98,9 +98,9 @@ public sealed class CounterTests(DefaultFixture fixture) : IClassFixture<Default
         Assert.Equal((2, 10_000, 1), Read(await PayAsync("life-2", person.Current, "LIFE")));
 
         await fixture.PublishAsync(Guid.NewGuid(), person.Merge(person.Former, person.Current));
-        var export = await Eventually.ReadAsync(
-            () => _admin.CallAsync($"GET customers/{person.Current}/export"),
-            found => found["payments"]!.AsArray().Count == 2);
+        await fixture.SettleAsync();
+        var export = await _admin.CallAsync($"GET customers/{person.Current}/export");
+        Assert.Equal(2, export["payments"]!.AsArray().Count);
         Assert.Equal("LIFE", (string?)export["payments"]![0]!["texts"]!["field(\"coupon\")"]);
         Assert.Equal((1, 15_000, 1), Read(await PayAsync("life-3", person.Current, "LIFE")));
 

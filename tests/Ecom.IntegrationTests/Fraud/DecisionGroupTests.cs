@@ -4,7 +4,6 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Screening;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
@@ -100,7 +99,7 @@ public sealed class DecisionGroupTests(FraudFixture fixture)
             PartitionKey = "mixed-c3",
         };
         await fixture.PublishAsync(erased.EventId, erased);
-        await Eventually.BeTrueAsync(async () => await ScalarAsync("select count(*) from erased_ids") > 0);
+        await fixture.SettleAsync();
 
         var decisions = await DecideAsync(Enumerable.Range(0, 8).Select(i => Payment("mixed", i)));
 

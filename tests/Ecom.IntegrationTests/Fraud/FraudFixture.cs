@@ -2,6 +2,7 @@ using Ecom.Contracts;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud;
 using Ecom.Fraud.Rules;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -73,6 +74,9 @@ public class FraudFixture : IAsyncLifetime
     internal Task PublishAsync<T>(Guid messageId, T message)
         where T : class =>
         First.Services.GetRequiredService<IBus>().Publish(message, publish => publish.MessageId = messageId);
+
+    /// <summary>Waits until both replicas are quiet.</summary>
+    internal Task SettleAsync() => Quiet.SettleAsync(First, Second);
 
     /// <summary>Returns every message that the fraud team's queue has received, in order.</summary>
     internal Task<IReadOnlyList<QueuedEvent>> ReadAlertsAsync() => _team.ReadAsync(First);

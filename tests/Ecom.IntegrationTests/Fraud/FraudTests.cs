@@ -73,14 +73,11 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         }
 
         await consumed.WaitAsync();
-        await using var database = new NpgsqlConnection(fixture.Database.ConnectionString);
-        await Eventually.BeTrueAsync(() => database.ExecuteScalarAsync<bool>(
-            "select count(*) = 0 from alert_events where routing_key is not null and published_at is null"));
+        await fixture.SettleAsync();
 
         // Three cards on a device raise an alert. The fourth has another leading reason and raises a second alert,
         // which the fifth joins.
         var ids = new[] { ring[2], ring[3], ring[3] }.Select(payment => PaymentIds.Alert(payment.PaymentId)).ToArray();
-        await Eventually.ReadAsync(async () => (await FindAlertsAsync("ring")).Count, count => count == ids.Length);
         var alerts = await FindAlertsAsync("ring");
 
         Assert.Equal(ids, alerts.Select(alert => alert.AlertId));
@@ -150,8 +147,8 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     {
         var payment = FraudFixture.Payment("bus-1", "bu", "d-bus", _now) with { Succeeded = false };
         await fixture.PublishAsync(payment.EventId, payment);
-        await Eventually.BeTrueAsync(async () =>
-            (await _client.GetAsync("/v1/decisions/bus-1")).StatusCode == HttpStatusCode.OK);
+        await fixture.SettleAsync();
+        Assert.Equal(HttpStatusCode.OK, (await _client.GetAsync("/v1/decisions/bus-1")).StatusCode);
 
         var response = await AssessAsync(Request("bus-1", "bu", "d-bus"));
 
@@ -204,10 +201,9 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         Assert.Equal(HttpStatusCode.OK, await PostAsync(path, new { fraud = true }));
         Assert.Equal(HttpStatusCode.Conflict, await PostAsync(path, new { fraud = false }));
         Assert.Equal(HttpStatusCode.BadRequest, await PostAsync(path, new { note = "no verdict" }));
-        var labels = await Eventually.ReadAsync(
-            async () => (await _client.GetFromJsonAsync<Page<Label>>("/v1/labels?limit=500", _json))!.Items
-                .Where(label => label.PaymentId.StartsWith("label-", StringComparison.Ordinal)).ToArray(),
-            found => found.Length == 2);
+        await fixture.SettleAsync();
+        var labels = (await _client.GetFromJsonAsync<Page<Label>>("/v1/labels?limit=500", _json))!.Items
+            .Where(label => label.PaymentId.StartsWith("label-", StringComparison.Ordinal)).ToArray();
         Assert.Equal(["analyst", "dispute"], labels.Select(label => label.Source).Order());
         Assert.All(labels, label => Assert.True(label.Fraud));
         Assert.Equal(_now, labels.Single(label => label.Source == "dispute").KnownAt);
@@ -222,8 +218,8 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         };
         await AssessAsync(stolen);
         Assert.Equal(HttpStatusCode.Accepted, await PostAsync("/v1/labels", new { stolen.PaymentId, fraud = true }));
-        await Eventually.BeTrueAsync(async () =>
-            await CountAsync("select count(*) from labels where payment_id = 'caught-1' and counted") == 1);
+        await fixture.SettleAsync();
+        Assert.Equal(1, await CountAsync("select count(*) from labels where payment_id = 'caught-1' and counted"));
 
         foreach (var (code, next) in new[]
         {
@@ -266,8 +262,8 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
             PartitionKey = "gone",
         };
         await fixture.PublishAsync(erased.EventId, erased);
-        await Eventually.BeTrueAsync(async () =>
-            (await _client.GetAsync("/v1/decisions/gone-1")).StatusCode == HttpStatusCode.NotFound);
+        await fixture.SettleAsync();
+        Assert.Equal(HttpStatusCode.NotFound, (await _client.GetAsync("/v1/decisions/gone-1")).StatusCode);
 
         await AssessAsync(Request("gone-2", "gone", "d-gone"));
         Assert.Equal(0, await CountAsync("select count(*) from decisions where customer_id = 'gone'"));

@@ -37,7 +37,8 @@ public sealed class MergeTests(DefaultFixture fixture) : IClassFixture<DefaultFi
 
         await fixture.PublishAsync(Guid.NewGuid(), _person.Merge(_person.Former, _person.Current));
         await fixture.PublishAsync(Guid.NewGuid(), _person.Merge(_person.Guest, _person.Former));
-        await Eventually.ReadAsync(() => ReadAsync($"customer/{_person.Guest}", "payments_365d"), count => count == 3);
+        await fixture.SettleAsync();
+        Assert.Equal(3, await ReadAsync($"customer/{_person.Guest}", "payments_365d"));
         await Get<FeatureWriter>().RecordAsync(order.EventId, ShopEvents.From(order), default);
         await JobCycle.RunAsync(Get<CurrentRules>());
         var late = await PayAsync("late", _person.Guest);

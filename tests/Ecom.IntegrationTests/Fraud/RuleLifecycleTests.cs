@@ -8,7 +8,6 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Decisions;
-using Ecom.Fraud.Labels;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Screening;
@@ -245,8 +244,7 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
         await DisputeAsync("past-0", march.AddDays(20), "fraudulent");
         await DisputeAsync("past-1", march.AddDays(60), "fraudulent");
         await DisputeAsync("past-2", march.AddDays(10), "product_not_received");
-        await Eventually.BeTrueAsync(async () => (await ReadAsync<Page<Label>>(_author, "/v1/labels?limit=500"))
-            .Items.Count(label => label.PaymentId.StartsWith("past-", StringComparison.Ordinal)) == 3);
+        await fixture.SettleAsync();
         await DraftAsync("huge", "amount >= 700000");
 
         var response = await PostAsync<BacktestResponse>(
@@ -318,8 +316,8 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
         };
         await fixture.PublishAsync(erased.EventId, erased);
 
-        await Eventually.BeTrueAsync(async () =>
-            (await ReadAsync<Page<ListEntry>>(_author, "/v1/lists/friends/entries")).Items.Count == 0);
+        await fixture.SettleAsync();
+        Assert.Empty((await ReadAsync<Page<ListEntry>>(_author, "/v1/lists/friends/entries")).Items);
     }
 
     private async Task<StoredRule> DraftAsync(string code, string when) => await PostAsync<StoredRule>(

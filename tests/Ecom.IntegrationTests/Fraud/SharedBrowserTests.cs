@@ -5,7 +5,6 @@ using Ecom.Features;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Privacy;
 using Ecom.IntegrationTests.Infrastructure;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
@@ -30,7 +29,8 @@ public sealed class SharedBrowserTests(DefaultFixture fixture)
                 Guid.NewGuid(), ShopEvents.From(Identified(customer, null, at, tablet.Id)), default);
         }
 
-        await Eventually.BeTrueAsync(async () => await ReadPaymentsAsync("visitor/tablet") == 3);
+        await fixture.SettleAsync();
+        Assert.Equal(3, await ReadPaymentsAsync("visitor/tablet"));
         Assert.Equal(0, await ReadPaymentsAsync($"customer/{tablet.Bob}"));
 
         await fixture.First.Services.GetRequiredService<ErasureStore>().EraseAsync(tablet.AnnErased, default);

@@ -130,14 +130,15 @@ public sealed class SignalStateTests(DefaultFixture fixture)
         await PayAsync(Payment("open", 0, 3) with { ProviderRisk = "highest" });
         await PayAsync(Payment("cleared", 0, 3) with { ProviderRisk = "highest" });
         await LabelAsync("cleared-0", fraud: false, days: 1);
-        await Eventually.BeTrueAsync(async () => (await Get<BaselineStore>().ReadAsync(default)).LearnedAt is not null);
+        await fixture.SettleAsync();
 
         await Get<BaselineStore>().LearnAsync(_now, default);
+        await JobCycle.RunAsync<CurrentBaselines>(fixture.Second);
 
         using var client = fixture.Second.CreateClient(Scopes.Fraud);
-        var baselines = await Eventually.ReadAsync(
-            () => client.GetFromJsonAsync<BaselinesResponse>("/v1/baselines"), read => read!.Payments == 24);
-        Assert.Equal(5_000, baselines!.MedianAmount);
+        var baselines = await client.GetFromJsonAsync<BaselinesResponse>("/v1/baselines");
+        Assert.Equal(24, baselines!.Payments);
+        Assert.Equal(5_000, baselines.MedianAmount);
         Assert.Equal(2, baselines.Counts.Single(count => count.Feature == "mailbox_cards_1h_with_this").Limit);
     }
 

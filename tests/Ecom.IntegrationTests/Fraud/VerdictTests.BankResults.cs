@@ -76,11 +76,11 @@ public sealed partial class VerdictTests
 
         Assert.Equal([$"{paid["risk"]!["expectedLoss"]}"], Read(await shop.GetAsync("cases/queue"), "expectedLoss"));
         await shop.CloseAsync(paid, Genuine);
-        var changes = await Eventually.ReadAsync(
-            async () => (await shop.ReadAlertsAsync()).Where(one => one.AlertId == (Guid)paid["alertId"]!)
-                .SelectMany(one => new AlertMessage(one.Type!, one.AlertId, one.Version, one.Body).GetOrderChanges())
-                .Select(change => $"{change.Action} {change.OrderId}").ToArray(),
-            found => found.Length > 0);
+        await shop.SettleAsync();
+        var changes = (await shop.ReadAlertsAsync())
+            .Where(one => one.AlertId == (Guid)paid["alertId"]!)
+            .SelectMany(one => new AlertMessage(one.Type!, one.AlertId, one.Version, one.Body).GetOrderChanges())
+            .Select(change => $"{change.Action} {change.OrderId}");
         Assert.Equal(["Release paid"], changes);
     }
 

@@ -1,6 +1,5 @@
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Screening;
-using Ecom.Testing;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Fraud;
@@ -52,7 +51,8 @@ public sealed partial class VerdictTests
 
         var next = await DecideAsync(Report('c', 2) with { AttemptedAt = UtcNow.AddSeconds(1) });
         Assert.Equal((1, 1), (next.Vector["device_known_frauds"], next.Vector["card_known_frauds"]));
-        await Eventually.ReadAsync(() => shop.GetAsync($"decisions/c1{_id}"), one => one["alertId"] is not null);
+        await shop.SettleAsync();
+        Assert.NotNull((await shop.GetAsync($"decisions/c1{_id}"))["alertId"]);
     }
 
     [Theory]

@@ -168,8 +168,9 @@ public sealed partial class VerdictTests
 
         await shop.PublishAsync(Guid.NewGuid(), new BankResultReported { PaymentId = id, Report = charge });
 
-        var read = await Eventually.ReadAsync(
-            () => shop.GetAsync($"decisions/{id}"), one => one["texts"]!["card"] is not null);
+        await shop.SettleAsync();
+        var read = await shop.GetAsync($"decisions/{id}");
+        Assert.NotNull(read["texts"]!["card"]);
         Assert.Equal("highest", $"{read["texts"]!["provider_risk"]}");
     }
 

@@ -196,12 +196,11 @@ public sealed partial class VerdictTests(VerdictFixture shop) : IClassFixture<Ve
         await shop.PostAsync($"alerts/{genuine["alertId"]}/resolve", new { outcome = Genuine });
         var caseId = await shop.CloseAsync(fraud, Confirmed);
 
-        var changes = await Eventually.ReadAsync(
-            async () => (await shop.ReadAlertsAsync())
-                .Where(one => one.Body.GetProperty("caseId").GetString() == caseId)
-                .SelectMany(one => new AlertMessage(one.Type!, one.AlertId, one.Version, one.Body).GetOrderChanges())
-                .Select(change => $"{change.Action} {change.OrderId}").ToArray(),
-            found => found.Length >= 3);
+        await shop.SettleAsync();
+        var changes = (await shop.ReadAlertsAsync())
+            .Where(one => one.Body.GetProperty("caseId").GetString() == caseId)
+            .SelectMany(one => new AlertMessage(one.Type!, one.AlertId, one.Version, one.Body).GetOrderChanges())
+            .Select(change => $"{change.Action} {change.OrderId}");
         Assert.Equal(["Release kept", "Cancel first", "Cancel second"], changes);
         var closed = (await shop.GetAsync($"cases/{caseId}/events"))["items"]!.AsArray()[^1]!;
         Assert.Equal(["first", "second"], Read(closed["data"]!["payments"]!, "orderId"));

@@ -6,6 +6,7 @@ using Ecom.Profiling.Destinations.Sync;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Serving;
 using Ecom.Storage.Jobs;
+using Ecom.Storage.Retention;
 using Ecom.Storage.Settings;
 using Ecom.Testing;
 using Ecom.Webhooks;
@@ -40,12 +41,14 @@ internal static class Quiet
         }
     }
 
-    // Jobs read the caches, and caches load what the jobs have stored. The ones left out wait within a cycle.
+    // Jobs read the caches, and caches load what the jobs have stored. The ones left out wait within a cycle,
+    // or only delete old rows.
     private static async Task RunJobsAsync(ServiceHost service)
     {
         var running = service.Services.GetServices<IHostedService>()
             .Where(one => one is BackgroundService { ExecuteTask.IsCompleted: false })
             .Where(one => one is not (SettingsFollower or AlertRelayJob or WebhookJob or DestinationJob))
+            .Where(one => one is not (MessageRetention or DataRetentionJob))
             .ToArray();
         await RefreshCachesAsync();
 

@@ -26,6 +26,7 @@ internal sealed class LentHost
 
     private readonly Backends _backends = new();
     private readonly ReplaceableClock _clock = new();
+    private readonly List<ServiceHost> _replicas = [];
     private readonly string _name;
     private readonly string _kind;
     private PooledVirtualHost _broker = null!;
@@ -68,12 +69,23 @@ internal sealed class LentHost
     }
 
     /// <summary>Starts a further replica, which the test must stop.</summary>
-    public Task<ServiceHost> StartReplicaAsync() => HostedSystem.StartServiceAsync(
-        _name, Settings, prepare: services => _registrations = services.AddSingleton<TimeProvider>(_clock));
+    public async Task<ServiceHost> StartReplicaAsync()
+    {
+        var replica = await HostedSystem.StartServiceAsync(
+            _name, Settings, prepare: services => _registrations = services.AddSingleton<TimeProvider>(_clock));
+        _replicas.Add(replica);
+        return replica;
+    }
+
+    /// <summary>Waits until all running replicas are quiet.</summary>
+    public Task SettleAsync() => Quiet.SettleAsync(_replicas.FindAll(replica => replica.IsRunning));
+
+    /// <summary>Makes the host stop when it is returned.</summary>
+    public void Retire() => _first = null;
 
     public async Task RestartAsync(Action meanwhile)
     {
-        _first = null;
+        Retire();
         await Service.DisposeAsync();
         meanwhile();
         Service = await StartReplicaAsync();

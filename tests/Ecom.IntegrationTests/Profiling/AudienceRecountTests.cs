@@ -29,7 +29,7 @@ public sealed class AudienceRecountTests(Backends backends, ITestOutputHelper ou
         await PublishAllAsync(EventRecount.Catalogue);
         await ConsumedAsync();
         await PublishAllAsync(shop.Next(300));
-        await Eventually.BeTrueAsync(async () => await CountAsync("trait_names") == 1);
+        await ConsumedAsync();
 
         var audiences = new Dictionary<string, RandomCondition>();
         while (audiences.Count < Conditions)

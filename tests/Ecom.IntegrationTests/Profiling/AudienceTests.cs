@@ -43,7 +43,8 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
             (audience, "At risk", "marketing", "ann", "time"),
             (entered.AudienceId, entered.Audience, entered.Purpose, entered.CustomerId, entered.Cause));
         await PublishAsync(Order("o4", "ann", _clock.GetUtcNow()));
-        await Eventually.BeTrueAsync(() => Task.FromResult(Moves.Count == 2));
+        await DrainAsync();
+        Assert.Equal(2, Moves.Count);
         Assert.Equal("behaviour", Assert.IsType<CustomerLeftAudience>(Moves.Last()).Cause);
     }
 
@@ -57,7 +58,8 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
 
         await PublishAsync(Identified("ann", null, now) with { MergedId = "guest" });
 
-        await Eventually.BeTrueAsync(() => Moves.Count == 2);
+        await DrainAsync();
+        Assert.Equal(2, Moves.Count);
         var left = Assert.Single(Moves.OfType<CustomerLeftAudience>());
         Assert.Equal(("guest", "merge"), (left.CustomerId, left.Cause));
         Assert.Equal(["ann"], await MembersAsync(audience));
@@ -74,7 +76,7 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
         Assert.Equal(["=cmd"], await MembersAsync(audience));
 
         await PublishAsync(Consenting("bob", now));
-        await Eventually.BeTrueAsync(() => Task.FromResult(Moves.Count == 1));
+        await DrainAsync();
         Assert.Equal("consent", Assert.IsType<CustomerEnteredAudience>(Moves.Single()).Cause);
         var client = Service.CreateClient("read");
         var file = await client.GetStringAsync($"/v1/audiences/{audience}/export");
@@ -84,10 +86,12 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
         Assert.Equal(2, lines.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
 
         await PublishAsync(Consenting("bob", now.AddSeconds(1), granted: false));
-        await Eventually.BeTrueAsync(() => Task.FromResult(Moves.Count == 2));
+        await DrainAsync();
+        Assert.Equal(2, Moves.Count);
         Assert.Equal("consent", Assert.IsType<CustomerLeftAudience>(Moves.Last()).Cause);
         await PublishAsync(Erased("=cmd", now));
-        await Eventually.BeTrueAsync(async () => await CountAsync("audience_members") == 0);
+        await SettleAsync();
+        Assert.Equal(0, await CountAsync("audience_members"));
         Assert.Equal(2, Moves.Count);
     }
 
@@ -126,7 +130,8 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
         Assert.Equal(2, await CountAsync("audience_members"));
 
         _clock.Advance(TimeSpan.FromHours(1));
-        await Eventually.BeTrueAsync(async () => await CountAsync("audience_members") == 1);
+        await CatchUpAsync();
+        Assert.Equal(1, await CountAsync("audience_members"));
         Assert.Equal(["ann"], await MembersAsync(kept));
     }
 
@@ -147,7 +152,7 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
         using var saved = await client.PutAsJsonAsync($"/v1/audiences/{audience}", edit);
 
         Assert.Equal((HttpStatusCode.Conflict, HttpStatusCode.OK), (rejected.StatusCode, saved.StatusCode));
-        await Eventually.BeTrueAsync(() => !Moves.IsEmpty);
+        await DrainAsync();
         var left = Assert.IsType<CustomerLeftAudience>(Assert.Single(Moves));
         Assert.Equal(("bob", "edit"), (left.CustomerId, left.Cause));
         var sizes = await client.GetFromJsonAsync<DailySize[]>($"/v1/audiences/{audience}/sizes");
@@ -179,8 +184,8 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
     {
         var saved = await SendAsync("", new { name, purpose = "marketing", condition });
         var id = saved.GetProperty("audience").GetProperty("audienceId").GetGuid();
-        await Eventually.BeTrueAsync(async () =>
-            await CountAsync($"audiences where audience_id = '{id}' and filled_at is not null") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync($"audiences where audience_id = '{id}' and filled_at is not null"));
         return id;
     }
 

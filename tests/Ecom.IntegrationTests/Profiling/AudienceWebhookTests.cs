@@ -66,7 +66,8 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
         await Eventually.BeTrueAsync(() => Task.FromResult(_received.Count(one => one.Delivery == call.Delivery) == 2));
 
         await PublishAsync(Erased("ann", now));
-        await Eventually.BeTrueAsync(async () => await CountAsync("audience_events") == 0);
+        await SettleAsync();
+        Assert.Equal(0, await CountAsync("audience_events"));
         Assert.Equal(0, await CountAsync("webhook_deliveries"));
         Assert.NotEqual(french, buyers);
 
@@ -116,8 +117,8 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
             "/v1/audiences", new { name, purpose = "marketing", condition });
         var saved = await response.Content.ReadFromJsonAsync<JsonElement>();
         var id = saved.GetProperty("audience").GetProperty("audienceId").GetGuid();
-        await Eventually.BeTrueAsync(async () =>
-            await CountAsync($"audiences where audience_id = '{id}' and filled_at is not null") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync($"audiences where audience_id = '{id}' and filled_at is not null"));
         return id;
     }
 

@@ -56,7 +56,7 @@ public sealed class BrowserTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(Order("o4", "bob", Now, pounds: 2, browser: "shared"));
 
         await ReadProfileAsync("bob", p => p is { Orders: 2, Spent: 400, Country: "GB" });
-        await Eventually.BeTrueAsync(async () => await CountAsync("orders") == 4);
+        Assert.Equal(4, await CountAsync("orders"));
         Assert.Equal(0, await CountAsync("browsers") + await CountAsync("customer_browsers"));
         Assert.Equal(0, await CountAsync("events") + await CountAsync("sign_ins"));
         Assert.Equal(0, await CountAsync("orders where anonymous_id is not null") + await CountAsync("refunds"));

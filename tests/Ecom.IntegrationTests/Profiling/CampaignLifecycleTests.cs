@@ -163,7 +163,8 @@ public sealed class CampaignLifecycleTests(Backends backends) : ProfilingFixture
     {
         var request = new { name = $"List {condition.Length}", purpose = "marketing", condition, controlShare };
         var saved = await SendAsync("/v1/audiences", request, HttpStatusCode.Created);
-        await Eventually.BeTrueAsync(async () => await CountAsync("lists where not is_ready") == 0);
+        await SettleAsync();
+        Assert.Equal(0, await CountAsync("lists where not is_ready"));
         return (Guid)saved["audience"]!["audienceId"]!;
     }
 
@@ -172,7 +173,8 @@ public sealed class CampaignLifecycleTests(Backends backends) : ProfilingFixture
         using var client = Service.CreateClient("admin");
         var saved = await new Ecom.Client.CustomerClient(client)
             .CreateCampaignAsync(new("Offer", audienceId, sendAt, WindowDays: 7, ControlShare: 0.5));
-        await Eventually.BeTrueAsync(async () => await CountAsync("lists where not is_ready") == 0);
+        await SettleAsync();
+        Assert.Equal(0, await CountAsync("lists where not is_ready"));
         return $"/v1/campaigns/{saved.CampaignId}";
     }
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Customers;
-using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
@@ -22,14 +21,15 @@ public sealed class ControlGroupTests(Backends backends) : ProfilingFixture(back
         {
             Consents = [new Consent { Purpose = "marketing", Granted = true, At = now }],
         })));
-        await Eventually.BeTrueAsync(async () => await CountAsync("profiles where purposes <> '{}'") == Customers);
+        await SettleAsync();
 
         using var client = Service.CreateClient("admin");
         Assert.Equal(HttpStatusCode.BadRequest, (await SaveAsync(client, "Half and more", 0.6)).StatusCode);
         using var saved = await SaveAsync(client, "Without order", 0.3);
         var id = (await saved.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("audience")
             .GetProperty("audienceId").GetGuid();
-        await Eventually.BeTrueAsync(async () => await CountAsync("audiences where filled_at is not null") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync("audiences where filled_at is not null"));
 
         var members = await MembersAsync(client, id);
 
@@ -48,9 +48,8 @@ public sealed class ControlGroupTests(Backends backends) : ProfilingFixture(back
         var alone = Enumerable.Range(0, Customers).Select(i => $"c{i}").Except(members).First();
         await Task.WhenAll(buyers.Append(alone).Select(buyer =>
             PublishAsync(Order($"o-{buyer}", buyer, now.AddMinutes(5), pounds: 20))));
-        await Eventually.BeTrueAsync(async () =>
-            await CountAsync("audience_members") == Customers - buyers.Length - 1);
-        await Eventually.BeTrueAsync(() => Task.FromResult(Moves.Count >= buyers.Length));
+        await DrainAsync();
+        Assert.Equal(Customers - buyers.Length - 1, await CountAsync("audience_members"));
         Assert.Equal(buyers.Length, Moves.Count);
 
         var comparison = await client.GetFromJsonAsync<JsonElement>($"/v1/audiences/{id}/comparison");

@@ -122,7 +122,8 @@ public sealed class CustomerOutlookTests : ProfilingFixture
         await SettleAsync();
         await PromoteAsync("segments", 1, _segments);
         await PromoteAsync("purchases", 1, _purchases);
-        await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 1") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync("scorings where model_version = 1"));
     }
 
     private async Task ExpectAsync(params (string Customer, string Segment)[] expected)

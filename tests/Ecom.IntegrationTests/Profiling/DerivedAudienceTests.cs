@@ -95,7 +95,8 @@ public sealed class DerivedAudienceTests(Backends backends) : ProfilingFixture(b
 
         SetShop(storeBirthdays: false);
         await PublishAsync(Order("again", "leap", _clock.Now, products: "tea"));
-        await Eventually.ReadAsync(() => ReadMembersAsync(derived), members => members is []);
+        await SettleAsync();
+        Assert.Empty(await ReadMembersAsync(derived));
         Assert.Equal(0, await CountAsync("birthdays"));
     }
 

@@ -2,7 +2,6 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Profiles;
 using Ecom.IntegrationTests.Fraud;
-using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
@@ -59,7 +58,8 @@ public sealed class DisputeTests(Backends backends) : ProfilingFixture(backends)
     {
         using var client = Service.CreateClient("admin");
         await PromoteAsync("purchases", 1, PredictionTests.Learn(_now.ToUnixTimeMilliseconds()));
-        await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 1") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync("scorings where model_version = 1"));
         foreach (var (customer, pounds) in new[] { ("eve", 900), ("held", 800), ("ann", 200), ("bob", 2) })
         {
             Consent consent = new() { Purpose = "marketing", Granted = customer != "bob", At = _now };
@@ -70,7 +70,8 @@ public sealed class DisputeTests(Backends backends) : ProfilingFixture(backends)
         await SettleAsync();
         await client.CallAsync(
             "POST audiences", new { name = "Buyers", purpose = "marketing", condition = "orders >= 1" }, 201);
-        await Eventually.BeTrueAsync(async () => await CountAsync("audiences where filled_at is not null") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync("audiences where filled_at is not null"));
         var audience = (await client.CallAsync("GET audiences"))["items"]![0]!;
         var fraud = Outcome("eve", 900) with { IsFraud = true };
         await PublishAsync(fraud);

@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Customers;
-using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 
@@ -58,15 +57,7 @@ public abstract class EventConditionFixture(Backends backends) : ProfilingFixtur
             Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
         }
 
-        await Eventually.BeTrueAsync(async () => await CountAsync("audiences where filled_at is null") == 0);
-    }
-
-    /// <summary>Waits until the audiences have followed the clock.</summary>
-    protected async Task CatchUpAsync()
-    {
-        var time = Clock.GetUtcNow().AddSeconds(-10);
-        await Eventually.BeTrueAsync(
-            async () => await CountAsync($"audience_clock where advanced_to >= '{time:O}'") == 1);
-        await DrainAsync();
+        await SettleAsync();
+        Assert.Equal(0, await CountAsync("audiences where filled_at is null"));
     }
 }

@@ -33,7 +33,8 @@ public sealed class GuestRetentionTests(Backends backends) : ProfilingFixture(ba
         Assert.Equal((3, 0), (await CountAsync("browsers"), await CountAsync("events where anonymous_id = 'gone'")));
         Assert.Equal(1, await CountAsync("orders where anonymous_id is null"));
         await PublishAsync(Visit(null, Now, browser: "gone"));
-        await Eventually.BeTrueAsync(async () => await CountAsync("browsers") == 4);
+        await ConsumedAsync();
+        Assert.Equal(4, await CountAsync("browsers"));
     }
 
     [Fact]

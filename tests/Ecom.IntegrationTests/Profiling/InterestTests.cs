@@ -26,7 +26,7 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
         await PublishAsync(Product("mug", "Kitchen / Mugs", "Acme", 1_000));
         await PublishAsync(Product("pan", "Kitchen / Pans", "Bolt", 5_000));
         await PublishAsync(Product("sofa", "Living", "Cosy", 90_000));
-        await Eventually.BeTrueAsync(async () => await CountAsync("products") == 3);
+        await ConsumedAsync();
         await PublishAsync(Consenting("ann", now));
         await PublishAsync(Order("o1", "ann", now, products: "mug"));
         await PublishAsync(Interacted("ann", InteractionKind.ProductViewed, "pan", now));
@@ -62,8 +62,9 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
         Assert.InRange(Share(later, "Mugs"), 0.3, 0.35);
 
         await PublishAsync(Erased("ann", now));
-        await Eventually.BeTrueAsync(async () => await CountAsync("events where customer_id = 'ann'") == 0
-            && await CountAsync("profiles where customer_id = 'ann'") == 0);
+        await SettleAsync();
+        Assert.Equal(0, await CountAsync("events where customer_id = 'ann'"));
+        Assert.Equal(0, await CountAsync("profiles where customer_id = 'ann'"));
     }
 
     private static double Share(JsonElement interests, string category) =>

@@ -2,7 +2,6 @@ using Ecom.Client;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Profiles;
 using Ecom.IntegrationTests.Recommendation;
-using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 using static Ecom.Contracts.Behaviour.InteractionKind;
@@ -125,7 +124,7 @@ public sealed class MatchedProductTests(Backends backends) : EventConditionFixtu
     private async Task<Guid> CreateAsync(string condition)
     {
         var id = (await Api.CreateAudienceAsync(new($"{Guid.NewGuid()}", "marketing", condition))).Audience.AudienceId;
-        await Eventually.ReadAsync(() => Api.GetAudienceAsync(id), audience => audience.FilledAt is not null);
+        await SettleAsync();
         return id;
     }
 

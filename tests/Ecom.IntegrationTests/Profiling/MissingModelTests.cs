@@ -22,7 +22,8 @@ public sealed class MissingModelTests(Backends backends) : ProfilingFixture(back
         var (now, models) = (_clock.GetUtcNow(), PredictionTests.Learn(_clock.GetUtcNow().ToUnixTimeMilliseconds()));
         await FitLifetimesAsync();
         await PromoteAsync("purchases", 1, models);
-        await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 1") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync("scorings where model_version = 1"));
         var before = await PredictionsAsync("c2");
 
         await PromoteAsync("purchases", 2, [1, 2, 3]);
@@ -38,7 +39,8 @@ public sealed class MissingModelTests(Backends backends) : ProfilingFixture(back
         Assert.NotNull((await PredictionsAsync("new"))!["active"]);
 
         await PromoteAsync("purchases", 3, models);
-        await Eventually.BeTrueAsync(async () => await CountAsync("predictions where model_version = 3") == 301);
+        await SettleAsync();
+        Assert.Equal(301, await CountAsync("predictions where model_version = 3"));
     }
 
     [Fact]

@@ -49,17 +49,18 @@ public sealed class NextProductTests(Backends backends) : ProfilingFixture(backe
             "/v1/audiences", new { name = "All", purpose = "marketing", condition = "orders >= 0" });
         saved.EnsureSuccessStatusCode();
         var export = $"{saved.Headers.Location}/export?nextProduct=true";
-        await Eventually.BeTrueAsync(async () => await CountAsync("audience_members") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync("audience_members"));
         var line = (await client.GetStringAsync(export)).Split("\r\n")[1];
         Assert.Contains(",cup,Product cup,", line, StringComparison.Ordinal);
 
         // An export counts as a served recommendation, and a profile view does not.
-        var letters = await Eventually.ReadAsync(
-            () => recommendation.Ops.GetFromJsonAsync<JsonElement[]>("/v1/metrics/placements?placement=email"),
-            days => days!.Length > 0);
+        await recommendation.SettleAsync();
+        var letters = await recommendation.Ops.GetFromJsonAsync<JsonElement[]>(
+            "/v1/metrics/placements?placement=email");
         Assert.Equal(1, Assert.Single(letters!).GetProperty("answers").GetInt64());
 
-        await recommendation.DisposeAsync();
+        await recommendation.StopAsync();
         Assert.Equal(HttpStatusCode.ServiceUnavailable, (await client.GetAsync(export)).StatusCode);
         Assert.False(await HasProductsAsync(client, "ann"));
     }

@@ -33,7 +33,8 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
             await PublishAsync(Order($"b{week}", "bob", now.AddDays(-180 - (7 * week))));
         }
 
-        await Eventually.BeTrueAsync(async () => await CountAsync("orders") == 24);
+        await ConsumedAsync();
+        Assert.Equal(24, await CountAsync("orders"));
         var (ann, bob) = (await ReadAsync("ann"), await ReadAsync("bob"));
         Assert.Equal(3, ann.GetProperty("modelVersion").GetInt32());
         Assert.InRange(Number(ann, "buysWithin30Days"), 0.8, 1);
@@ -47,16 +48,17 @@ public sealed class PredictionTests(Backends backends) : ProfilingFixture(backen
         var customers = new CustomerClient(client);
         var fromClient = await customers.GetPredictionsAsync("ann");
         Assert.Equal(Number(ann, "buysWithin30Days"), fromClient.BuysWithin30Days, 0.05);
-        await Eventually.BeTrueAsync(async () => (await customers.GetProfileAsync("ann")).Orders == 12);
+        await SettleAsync();
+        Assert.Equal(12, (await customers.GetProfileAsync("ann")).Orders);
 
         // Customers at risk of churn are listed first. Predictions are computed for all with each new model, and
         // hourly.
-        await SettleAsync();
         await PromoteAsync("purchases", 4, Learn(now.ToUnixTimeMilliseconds()));
-        await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 4") == 1);
-        var all = await Eventually.ReadAsync(
-            () => client.GetFromJsonAsync<List<JsonElement>>("/v1/predictions")!, rows => rows!.Count == 2);
-        Assert.Equal("bob", all![0].GetProperty("customerId").GetString());
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync("scorings where model_version = 4"));
+        var all = await client.GetFromJsonAsync<List<JsonElement>>("/v1/predictions");
+        Assert.Equal(2, all!.Count);
+        Assert.Equal("bob", all[0].GetProperty("customerId").GetString());
         Assert.Equal(Number(bob, "leaves"), 1 - Number(all[0], "buysWithin90Days"), 0.01);
         Assert.StartsWith(
             "customerId,buysWithin30Days,buysWithin90Days,expectedSpend,atRisk,marketingConsent,isSuspected\r\nann,",

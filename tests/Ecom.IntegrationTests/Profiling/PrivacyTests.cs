@@ -23,7 +23,8 @@ public sealed class PrivacyTests(Backends backends) : ProfilingFixture(backends)
         var now = DateTimeOffset.UtcNow;
         using var client = Service.CreateClient("admin");
         await PromoteAsync("purchases", 1, PredictionTests.Learn(now.ToUnixTimeMilliseconds()));
-        await Eventually.BeTrueAsync(async () => await CountAsync("scorings where model_version = 1") == 1);
+        await SettleAsync();
+        Assert.Equal(1, await CountAsync("scorings where model_version = 1"));
         foreach (var customer in new[] { "ann-7", "bob-7", "eve-7" })
         {
             await PublishAsync(ConsentChange(customer, Purpose, true, now.AddHours(-1)));
@@ -33,9 +34,10 @@ public sealed class PrivacyTests(Backends backends) : ProfilingFixture(backends)
 
         await SaveAsync(client, "Buyers", "orders >= 1");
         await SaveAsync(client, "Soon", "buys_30_days >= 0");
+        await SettleAsync();
         foreach (var customer in new[] { "ann-7", "bob-7", "eve-7" })
         {
-            await Eventually.BeTrueAsync(async () => await CountMentionsAsync(client, customer) == 5);
+            Assert.Equal(5, await CountMentionsAsync(client, customer));
         }
 
         await PublishAsync(ConsentChange("ann-7", Purpose, false, now));
@@ -43,10 +45,10 @@ public sealed class PrivacyTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(Erased("eve-7", now));
 
         // Ann is no longer contacted. Bob and Eve are in no list or report.
-        await Eventually.BeTrueAsync(async () => await CountMentionsAsync(client, "ann-7") == 1);
-        await Eventually.BeTrueAsync(async () => await CountMentionsAsync(client, "bob-7") == 0);
-        await Eventually.BeTrueAsync(async () => await CountMentionsAsync(client, "eve-7") == 0);
         await SettleAsync();
+        Assert.Equal(1, await CountMentionsAsync(client, "ann-7"));
+        Assert.Equal(0, await CountMentionsAsync(client, "bob-7"));
+        Assert.Equal(0, await CountMentionsAsync(client, "eve-7"));
         var segments = await client.GetFromJsonAsync<JsonElement>("/v1/reports/segments");
         Assert.Equal(1, segments[0].GetProperty("customers").GetInt32());
         foreach (var table in new[] { "profiles", "predictions", "audience_members", "customers", "orders" })

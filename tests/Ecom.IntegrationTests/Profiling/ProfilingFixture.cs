@@ -6,9 +6,7 @@ using Ecom.Algorithms.Segmentation;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Profiles;
-using Ecom.IntegrationTests.Infrastructure;
 using Ecom.IntegrationTests.Lending;
-using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -162,13 +160,14 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     /// <summary>Waits until all published messages are consumed.</summary>
     protected Task ConsumedAsync() => _messages.WaitAsync();
 
-    /// <summary>
-    /// Waits until all published messages are consumed and reflected in the profiles that audiences read.
-    /// </summary>
+    /// <summary>Waits until the service is quiet.</summary>
     protected async Task SettleAsync()
     {
         await ConsumedAsync();
+
+        // Imported customers wait for the end of their import.
         await Eventually.BeTrueAsync(async () => await CountAsync("changed_customers") == 0);
+        await _host.SettleAsync();
     }
 
     /// <summary>
@@ -177,8 +176,16 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     protected async Task DrainAsync()
     {
         await SettleAsync();
-        await JobCycle.RunAsync<ProfileJob>(Service);
         await _sentinel.WaitAsync(Service);
+    }
+
+    /// <summary>Waits until the audiences have followed the clock, which they delay after a jump.</summary>
+    protected async Task CatchUpAsync()
+    {
+        var time = Clock.GetUtcNow().AddSeconds(-10);
+        await Eventually.BeTrueAsync(
+            async () => await CountAsync($"audience_clock where advanced_to >= '{time:O}'") == 1);
+        await DrainAsync();
     }
 
     /// <summary>Promotes a segmentation with one segment around each of the given spendings, in minor units.</summary>
@@ -224,7 +231,6 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
     protected async Task<Profile> ReadProfileAsync(string customer, Func<Profile, bool> fits)
     {
         await SettleAsync();
-        await Quiet.SettleAsync(Service);
         var profile = await WaitForProfileAsync(customer, _ => true);
         Assert.True(fits(profile), $"{profile}");
         return profile;

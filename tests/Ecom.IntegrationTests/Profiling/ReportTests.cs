@@ -26,9 +26,10 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(Order("c2", "cara", MonthsAgo(1), pounds: 900));
         await PublishAsync(Cancellation("c2", "cara", MonthsAgo(1)));
         await PublishAsync(Refund("r1", "a1", "ann", MonthsAgo(2), pounds: 10));
-        await Eventually.BeTrueAsync(async () => await CountAsync("orders") == 6);
-        await Eventually.BeTrueAsync(async () => await CountAsync("cancelled_orders") == 1);
-        await Eventually.BeTrueAsync(async () => await CountAsync("refunds") == 1);
+        await ConsumedAsync();
+        Assert.Equal(6, await CountAsync("orders"));
+        Assert.Equal(1, await CountAsync("cancelled_orders"));
+        Assert.Equal(1, await CountAsync("refunds"));
 
         Assert.Equal(
             [(3, 0, 2, 3, 2_500), (3, 2, 1, 1, 4_000), (1, 0, 1, 1, 700)],
@@ -70,7 +71,8 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
         }
 
         await PublishAsync(Order("new", "late", Now.AddDays(-2), products: ["gift"]));
-        await Eventually.BeTrueAsync(async () => await CountAsync("orders") == 121);
+        await ConsumedAsync();
+        Assert.Equal(121, await CountAsync("orders"));
 
         var response = await ReadAsync<SecondOrders>("second-order?days=30&fewest=10");
 

@@ -4,7 +4,6 @@ using System.Text.Json;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Profiling.Rules;
-using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -35,7 +34,7 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         await PublishAsync(Withdrawal("gone-0"));
         await PublishAsync(Withdrawal("gone-1", browser: "phone"));
         await SettleAsync();
-        await Eventually.BeTrueAsync(async () => await CountAsync("customer_segments") == 7);
+        Assert.Equal(7, await CountAsync("customer_segments"));
         await MineAsync();
 
         var champions = await ReadAsync("/v1/rules?segment=Champions&product=tea");
@@ -89,7 +88,8 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         Assert.Empty(await ReadAsync("/v1/baskets/complete?products=x"));
         await DescribeAsync("x", "Toys");
         await DescribeAsync("y", "Toys");
-        await Eventually.ReadAsync(() => ReadAsync("/v1/baskets/complete?products=x"), rules => rules is [{ To: "y" }]);
+        await SettleAsync();
+        Assert.Equal("y", Assert.Single(await ReadAsync("/v1/baskets/complete?products=x")).To);
 
         Assert.Equal(["s1", "m1"], await FromAsync("Garden"));
         Assert.Equal(["s1", "m1"], await FromAsync("home/mugs"));
@@ -139,8 +139,8 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         await AssertRejectedAsync("segment=Champions", HttpStatusCode.NotFound, "GET /v1/segments");
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
         using var client = Service.CreateClient("read");
-        await Eventually.BeTrueAsync(async () =>
-            (await client.GetAsync("/v1/rules?segment=Champions")).StatusCode == HttpStatusCode.OK);
+        await SettleAsync();
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/v1/rules?segment=Champions")).StatusCode);
 
         Assert.Empty(await ReadAsync("/v1/rules?segment=Champions"));
         await AssertRejectedAsync("segment=Champion", HttpStatusCode.NotFound, "Loyal, Champions");
@@ -187,10 +187,9 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
         {
             using var requested = await client.PostAsync("/v1/rule-runs", null);
             var id = (await requested.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("runId").GetInt64();
-            await Eventually.BeTrueAsync(async () => await CountAsync(
-                $"rule_runs where run_id = {id} and state = 'succeeded'") == 1);
-            await Eventually.BeTrueAsync(() => Task.FromResult(
-                Service.Services.GetRequiredService<CurrentRules>().Served.RunId >= id));
+            await SettleAsync();
+            Assert.Equal(1, await CountAsync($"rule_runs where run_id = {id} and state = 'succeeded'"));
+            Assert.True(Service.Services.GetRequiredService<CurrentRules>().Served.RunId >= id);
         }
     }
 

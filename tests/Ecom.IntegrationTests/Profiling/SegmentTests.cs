@@ -58,7 +58,6 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(Order("o4", "ann", Now, pounds: 890));
         await ReadProfileAsync("ann", p => p.Segment == "Champions");
 
-        await Eventually.BeTrueAsync(() => Task.FromResult(Published.Count >= 3));
         await DrainAsync();
         var entered = Assert.Single(Published.OfType<CustomerEnteredSegment>());
         Assert.Equal(("ann", "Champions", 1), (entered.CustomerId, entered.Segment, entered.ModelVersion));
@@ -74,7 +73,8 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
     {
         var order = Order("o1", "ann", Now);
         await PublishAsync(order);
-        await Eventually.BeTrueAsync(() => Task.FromResult(!Published.IsEmpty));
+        await DrainAsync();
+        Assert.NotEmpty(Published);
         await PublishAsync(order);
         await PublishAsync(Visit("ann", Now));
         await ReadProfileAsync("ann", p => p is { Orders: 1, Views: 2 });
@@ -123,7 +123,7 @@ public sealed class SegmentTests(Backends backends) : ProfilingFixture(backends)
         await PublishAsync(Refund("r2", "o2", "bob", Now, pounds: 900));
 
         await ReadProfileAsync("ann", p => p is { Segment: "Lost", Spent: 90_000, Refunded: 90_000 });
-        await Eventually.BeTrueAsync(async () => await CountAsync("refunds") == 2);
+        Assert.Equal(2, await CountAsync("refunds"));
         await ReadProfileAsync("bob", p => p is { Segment: "Champions", Orders: 1, Spent: 90_000, Refunded: 0 });
     }
 

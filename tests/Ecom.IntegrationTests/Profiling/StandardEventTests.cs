@@ -5,7 +5,6 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Profiling;
-using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Npgsql;
 using Xunit;
@@ -66,11 +65,13 @@ public sealed class StandardEventTests(Backends backends) : ProfilingFixture(bac
         await AssertMatchesAsync("events_30d(\"coupon_applied\") == 5", "old");
         var payments = await PreviewAsync("events_30d(\"Payment Attempted\") > 0");
         Assert.Contains("cannot count", (string?)payments["notes"]![0], StringComparison.Ordinal);
-        await Eventually.BeTrueAsync(async () => await CountAsync("audience_members") == 2);
+        await SettleAsync();
+        Assert.Equal(2, await CountAsync("audience_members"));
 
         // The stored order leaves the window without any new event.
         _clock.Advance(TimeSpan.FromDays(15));
-        await Eventually.BeTrueAsync(async () => await CountAsync("audience_members") == 1);
+        await CatchUpAsync();
+        Assert.Equal(1, await CountAsync("audience_members"));
     }
 
     protected override async Task<string> CreateDatabaseAsync(Backends backends)

@@ -42,15 +42,14 @@ public sealed class TemplateTests(Backends backends, IngestionFixture ingestion,
             await client.CreateAudienceAsync(new(template.Id, "marketing", template.Condition));
         }
 
-        await Eventually.ReadAsync(() => FindDifferencesAsync(client, log), wrong => wrong is "", seconds: 5);
+        Assert.Empty(await FindDifferencesAsync(client, log));
         _clock.Advance(TimeSpan.FromDays(6));
-        await Eventually.ReadAsync(() => FindDifferencesAsync(client, log), wrong => wrong is "", seconds: 5);
+        Assert.Empty(await FindDifferencesAsync(client, log));
     }
 
     private async Task<string> FindDifferencesAsync(CustomerClient client, List<object> log)
     {
-        await Eventually.BeTrueAsync(async () => await CountAsync("audiences where filled_at is null") == 0);
-        await DrainAsync();
+        await CatchUpAsync();
         await using var connection = Service.Services.GetRequiredService<NpgsqlDataSource>().CreateConnection();
         var leaving = await connection.QueryAsync<string>(
             "select customer_id from predictions where (1 - buys_90_days)::float8 >= 0.5");

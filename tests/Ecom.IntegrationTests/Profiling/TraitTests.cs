@@ -44,7 +44,8 @@ public sealed class TraitTests(Backends backends) : ProfilingFixture(backends)
         Assert.Equal(Now, consent.GetProperty("at").GetDateTimeOffset());
 
         await PublishAsync(Erased("ann", Now));
-        await Eventually.BeTrueAsync(async () => await CountAsync("consents") + await CountAsync("customers") == 0);
+        await SettleAsync();
+        Assert.Equal(0, await CountAsync("consents") + await CountAsync("customers"));
     }
 
     [Fact]

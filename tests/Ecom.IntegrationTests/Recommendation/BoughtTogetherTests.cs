@@ -26,10 +26,9 @@ public sealed class BoughtTogetherTests
             Count = 1,
         };
 
-        // Counts from a time when only some baskets were stored may still be served.
-        var response = await Eventually.ReadAsync(
-            () => client.GetAsync(request),
-            found => found is { Source: "bought-together", Items: [{ Reason.Of: 4 }, ..] });
+        await host.SettleAsync();
+        var response = await client.GetAsync(request);
+        Assert.True(response is { Source: "bought-together", Items: [{ Reason.Of: 4 }, ..] });
 
         var item = Assert.Single(response.Items);
         Assert.Equal("b", item.ProductId);
@@ -48,7 +47,8 @@ public sealed class BoughtTogetherTests
         await using var connection = await host.ConnectAsync();
 
         await host.PublishAsync(Order("zoe", null, DateTimeOffset.UtcNow, ("d", 1)));
-        await Eventually.BeTrueAsync(async () => await CountAsync(connection) == 8);
+        await host.ConsumedAsync();
+        Assert.Equal(8, await CountAsync(connection));
         await using var columns = new NpgsqlCommand(
             "select string_agg(column_name, ',' order by column_name) from information_schema.columns "
                 + "where table_name = 'baskets'",
@@ -78,10 +78,10 @@ public sealed class BoughtTogetherTests
         await OrderAsync(host, connection, baskets: 6, ("a", 1), ("b", 1));
         await Task.WhenAll(
             "xyz".Select(id => host.PublishAsync(Order(null, $"{id}", DateTimeOffset.UtcNow, ("c", 1)))));
-        var together = await Eventually.ReadAsync(
-            () => new RecommendationClient(host.Read).GetAsync(
-                new RecommendationQuestion { Placement = "also-bought", ProductId = "a" }),
-            found => found is { Source: "bought-together", Items: [{ Reason.Of: 4 }, ..] });
+        await host.SettleAsync();
+        var together = await new RecommendationClient(host.Read).GetAsync(
+            new RecommendationQuestion { Placement = "also-bought", ProductId = "a" });
+        Assert.True(together is { Source: "bought-together", Items: [{ Reason.Of: 4 }, ..] });
         Assert.Equal(("b", 3), (together.Items[0].ProductId, together.Items[0].Reason.Together!.Value));
     }
 

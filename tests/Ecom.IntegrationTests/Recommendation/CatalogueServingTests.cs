@@ -5,7 +5,6 @@ using Dapper;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Recommendation.Products;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
@@ -152,8 +151,7 @@ public sealed class CatalogueServingTests(CatalogueServingTests.Shop shop) : ICl
                 Variant("shoe-red", "42", 50),
             ];
             await Task.WhenAll(products.Select(Host.PublishAsync));
-            var catalogue = Host.Service.Services.GetRequiredService<Catalogue>();
-            await Eventually.BeTrueAsync(() => catalogue.Listed.Length == products.Length);
+            await Host.SettleAsync();
             await Host.PromoteAsync(["belt", "draft"], ["belt", "coat"], ["belt", "tee"], ["belt", "cap"]);
         }
 

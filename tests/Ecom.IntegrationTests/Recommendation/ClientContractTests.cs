@@ -165,7 +165,7 @@ public sealed class ClientContractTests
         });
         await Eventually.BeTrueAsync(async () => (await client.GetAsync(request)).Origin == AnswerOrigin.Platform);
 
-        await host.DisposeAsync();
+        await host.StopAsync();
         Assert.Equal(AnswerOrigin.LastKnown, (await client.GetAsync(request)).Origin);
     }
 

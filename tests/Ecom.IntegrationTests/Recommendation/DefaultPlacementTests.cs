@@ -59,6 +59,7 @@ public sealed class DefaultPlacementTests : IAsyncLifetime
 
             // A later time makes the service index the products again, by their new popularity.
             (sent, _host.Clock!.Now) = (moment.Key, moment.Key.AddSeconds(30));
+            await _host.SettleAsync();
             await _host.Service.Services.GetRequiredService<ListUpdater>().BuildAsync(
                 [.. moment.Select(one => one.Case.Step.Visitor).Distinct()
                     .Select(user => user < FirstCustomer ? $"a:{user}" : $"c:{user}")],
@@ -67,7 +68,7 @@ public sealed class DefaultPlacementTests : IAsyncLifetime
             {
                 var visitor = $"{(one.Step.Visitor < FirstCustomer ? "anonymousId" : "customerId")}={one.Step.Visitor}";
                 var query = $"placement={one.Placement.Name}&{visitor}&cart={Join(one.Anchors)}";
-                await _host.QueryAsync(query, response => string.Join(',', response.Products) == Join(served));
+                Assert.Equal(Join(served), string.Join(',', (await _host.QueryAsync(query)).Products));
             }
         }
 
@@ -239,7 +240,6 @@ public sealed class DefaultPlacementTests : IAsyncLifetime
         await JobCycle.RunAsync<CoPurchaseLoader>(_host.Service);
         await JobCycle.RunAsync<ContentUpdater>(_host.Service);
         await JobCycle.RunAsync<RepurchaseLoader>(_host.Service);
-        await _host.Service.Services.GetRequiredService<RepurchaseLoader>().EstimateAsync(default);
     }
 
     private async Task CountDemandAsync()

@@ -76,7 +76,8 @@ public sealed class ExperimentTests
         await DraftAsync(shop, "quick", new { placement = "home", owner = "mia", arms = Arms(1, 2), windowHours = 1 });
         await shop.Ops.PostAsync("/v1/experiments/quick/start", null);
         var response = await shop.QueryAsync("placement=home&anonymousId=v1", found => found.Arm is not null);
-        await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 1);
+        await shop.SettleAsync();
+        Assert.Equal(1, await CountAsync(shop));
         await using var connection = await shop.ConnectAsync();
         await connection.ExecuteAsync("delete from exposures");
         async Task<JsonElement[]> ArmsAsync() =>
@@ -86,8 +87,9 @@ public sealed class ExperimentTests
         var click = RecommendationHost.Act(
             InteractionKind.RecommendationClicked, "v1", response.Products[0], response.RecommendationId, _now);
         await shop.PublishAsync(new InteractionsRecorded { Interactions = [click] });
-        await Eventually.BeTrueAsync(
-            () => connection.ExecuteScalarAsync<bool>("select exists (select from outcome_events where counted)"));
+        await shop.SettleAsync();
+        Assert.True(
+            await connection.ExecuteScalarAsync<bool>("select exists (select from outcome_events where counted)"));
         Assert.Empty(await ArmsAsync());
 
         await shop.QueryAsync("placement=home&anonymousId=v1");
@@ -122,10 +124,10 @@ public sealed class ExperimentTests
                 """, new { _now });
         }
 
-        var all = await Eventually.ReadAsync(
-            () => shop.Ops.GetFromJsonAsync<JsonElement[]>("/v1/experiments"),
-            found => found![0].GetProperty("state").GetString() == "stopped");
-        Assert.Equal("arm1", all![0].GetProperty("stoppedArms")[0].GetString());
+        await shop.SettleAsync();
+        var all = await shop.Ops.GetFromJsonAsync<JsonElement[]>("/v1/experiments");
+        Assert.Equal("stopped", all![0].GetProperty("state").GetString());
+        Assert.Equal("arm1", all[0].GetProperty("stoppedArms")[0].GetString());
         Assert.Equal("arm0", all[0].GetProperty("winner").GetString());
         Assert.Equal("guard-rail", all[0].GetProperty("changedBy").GetString());
         await shop.QueryAsync("placement=home&anonymousId=probe", response => response.Arm is null);
@@ -223,7 +225,8 @@ public sealed class ExperimentTests
             (await shop.Ops.PutAsJsonAsync("/v1/experiments/x", new { placement = "nowhere" })).StatusCode);
 
         await shop.QueryAsync("placement=home&customerId=ann&anonymousId=v", response => response.Arm is not null);
-        await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 1);
+        await shop.SettleAsync();
+        Assert.Equal(1, await CountAsync(shop));
         await shop.PublishAsync(new CustomerErased
         {
             EventId = Guid.NewGuid(),
@@ -232,14 +235,11 @@ public sealed class ExperimentTests
             RequestedAt = _now,
             PartitionKey = "ann",
         });
-        await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 0);
+        await shop.ConsumedAsync();
+        Assert.Equal(0, await CountAsync(shop));
         await shop.QueryAsync("placement=home&customerId=ann&anonymousId=v");
 
-        // Responses are recorded in order.
-        await shop.QueryAsync("placement=trending");
-        await using var connection = await shop.ConnectAsync();
-        await Eventually.BeTrueAsync(() => connection.ExecuteScalarAsync<bool>(
-            "select exists (select from answer_hours where placement = 'trending')"));
+        await shop.SettleAsync();
         Assert.Equal(0, await CountAsync(shop));
     }
 

@@ -46,9 +46,8 @@ public sealed class ExplanationTests
         await using var shop = await StartAsync();
         await shop.PublishAsync(Order("ann", null, _now, ("a", 1)));
 
-        var bought = await Eventually.ReadAsync(
-            () => ExplainAsync(shop, "placement=home&customerId=ann&productId=a"),
-            found => IsPresent(found, "exclusion"));
+        await shop.SettleAsync();
+        var bought = await ExplainAsync(shop, "placement=home&customerId=ann&productId=a");
 
         Assert.Equal("bought", bought.GetProperty("exclusion").GetString());
         Assert.Equal("bought", bought.GetProperty("notShownBecause").GetString());

@@ -10,7 +10,6 @@ using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Simulator.Fashion;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
@@ -55,7 +54,7 @@ public sealed class FashionFixture : IAsyncLifetime
             await Host.ConsumedAsync();
         }
 
-        await Host.Service.Services.GetRequiredService<RepurchaseLoader>().EstimateAsync(default);
+        await JobCycle.RunAsync<RepurchaseLoader>(Host.Service);
         await training;
         await Host.PublishAsync(await Training.ReceiveAsync<ModelPromoted>(_ => true));
         await Host.QueryAsync("placement=home", response => response.Model is not null);

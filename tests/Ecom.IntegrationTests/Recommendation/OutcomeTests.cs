@@ -143,7 +143,8 @@ public sealed class OutcomeTests
             RequestedAt = _now,
             PartitionKey = "ann",
         });
-        await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 0);
+        await shop.ConsumedAsync();
+        Assert.Equal(0, await CountAsync(shop));
         await shop.PublishAsync(Click(InteractionKind.RecommendationClicked, "v", "a", response, _now));
         await shop.PublishAsync(RecommendationHost.Order("ann", null, _now.AddMinutes(1), ("a", 1)));
         await shop.ConsumedAsync();
@@ -161,8 +162,9 @@ public sealed class OutcomeTests
         await using var connection = await shop.ConnectAsync();
         Assert.Equal(events, await connection.ExecuteAsync(
             "update outcome_events set recorded_at = recorded_at - interval '1 hour'"));
-        await Eventually.BeTrueAsync(async () =>
-            await connection.ExecuteScalarAsync<long>("select count(*) from outcome_events where not counted") == 0);
+        await shop.SettleAsync();
+        Assert.Equal(
+            0, await connection.ExecuteScalarAsync<long>("select count(*) from outcome_events where not counted"));
     }
 
     private static async Task<long> CountAsync(RecommendationHost shop)

@@ -6,7 +6,6 @@ using Dapper;
 using Ecom.Contracts.Catalogue;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Settings;
-using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
@@ -43,7 +42,7 @@ public sealed class ProductCardTests : IAsyncLifetime
             Product("cap", "Bolt", "Hats", 10),
         ];
         await Task.WhenAll(products.Select(_host.PublishAsync));
-        await Eventually.BeTrueAsync(() => Task.FromResult(Resolve<Catalogue>().Listed.Length == products.Length));
+        await _host.SettleAsync();
     }
 
     public async Task DisposeAsync() => await _host.DisposeAsync();
@@ -135,8 +134,8 @@ public sealed class ProductCardTests : IAsyncLifetime
         Assert.Equal("short: cap hat", await ListAsync("filter=brand != \"Acme\""));
         Assert.True(await Resolve<CatalogueStore>().LacksDetailsAsync(default));
         await Resolve<CatalogueStore>().FillDetailsAsync(_shirt with { GroupName = "Filled" }, default);
-        await Eventually.ReadAsync(
-            () => GetAsync("filter=price == 4000"), list => (string?)list["items"]![0]!["groupName"] == "Filled");
+        await _host.SettleAsync();
+        Assert.Equal("Filled", (string?)(await GetAsync("filter=price == 4000"))["items"]![0]!["groupName"]);
     }
 
     private static async Task RejectedAsync(Task<HttpResponseMessage> request, params string[] messages)

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
@@ -33,8 +32,9 @@ public sealed class RatingTests
             ],
         });
 
-        var liked = await Eventually.ReadAsync(
-            () => QueryAsync(host, "b-M"), response => Number(response, "ownRatings") == 2);
+        await host.SettleAsync();
+        var liked = await QueryAsync(host, "b-M");
+        Assert.Equal(2, Number(liked, "ownRatings"));
         var disliked = await QueryAsync(host, "d");
         Assert.True(Number(liked, "rating") > 1 + Number(disliked, "rating"), $"{liked} {disliked}");
         Assert.InRange(Number(liked, "rating"), 3, 5);

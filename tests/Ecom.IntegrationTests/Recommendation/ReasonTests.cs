@@ -2,7 +2,6 @@ using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
@@ -61,11 +60,7 @@ public sealed class ReasonTests
         {
             foreach (var placement in new[] { "home", "email", "again" })
             {
-                // An event affects responses shortly after it is stored.
-                var response = await host.QueryAsync(
-                    $"placement={placement}&customerId=c{customer}&count=10",
-                    given => !given.Products.Any(product => shopEvents[(customer, product)]
-                        .Any(action => action == ShopAction.Disliked || placement != "again")));
+                var response = await host.QueryAsync($"placement={placement}&customerId=c{customer}&count=10");
                 Assert.Equal(10, response.Items.Count);
                 Assert.All(response.Items, item => Check(item, of => shopEvents[(customer, of)].ToArray(), placement));
                 codes.UnionWith(response.Items.Select(item => item.Reason.Code));
@@ -142,7 +137,8 @@ public sealed class ReasonTests
                 (one.Customer, one.Product, ByCustomer: one.Customer % 2 == 0 || one.Deed == ShopAction.Bought))
             .Distinct()
             .Count();
-        await Eventually.ReadAsync(() => CountAsync(host, "c:%", "a:%"), rows => rows == expected);
+        await host.ConsumedAsync();
+        Assert.Equal(expected, await CountAsync(host, "c:%", "a:%"));
 
         await Task.WhenAll(Enumerable.Range(0, Customers).Where(customer => customer % 2 == 1)
             .Select(customer => host.PublishAsync(new CustomerIdentified
@@ -155,7 +151,8 @@ public sealed class ReasonTests
                 ReceivedAt = now,
                 PartitionKey = $"c{customer}",
             })));
-        await Eventually.ReadAsync(() => CountAsync(host, "a:%"), rows => rows == 0);
+        await host.SettleAsync();
+        Assert.Equal(0, await CountAsync(host, "a:%"));
     }
 
     private static InteractionKind ToKind(ShopAction action) => action switch

@@ -1,15 +1,15 @@
 using System.Net.Http.Json;
+using System.Text.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.IntegrationTests.Lending;
-using Ecom.Recommendation.Lists.Popular;
-using Ecom.Recommendation.Products;
 using Ecom.Testing;
 using MassTransit;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
+using Xunit;
 
 namespace Ecom.IntegrationTests.Recommendation;
 
@@ -66,6 +66,13 @@ internal sealed class RecommendationHost : IAsyncDisposable
         return replica;
     }
 
+    /// <summary>Disposes the host and stops its service, which otherwise keeps running for the next test.</summary>
+    public ValueTask StopAsync()
+    {
+        _host.Retire();
+        return DisposeAsync();
+    }
+
     public async ValueTask DisposeAsync()
     {
         _observer.Disconnect();
@@ -80,8 +87,14 @@ internal sealed class RecommendationHost : IAsyncDisposable
     public async Task<Recommended> QueryAsync(string query) =>
         (await Read.GetFromJsonAsync<Recommended>($"/v1/recommendations?{query}"))!;
 
-    public Task<Recommended> QueryAsync(string query, Func<Recommended, bool> fits) =>
-        Eventually.ReadAsync(() => QueryAsync(query), fits);
+    /// <summary>Waits until the service is quiet, and asserts that its response meets a condition.</summary>
+    public async Task<Recommended> QueryAsync(string query, Func<Recommended, bool> fits)
+    {
+        await SettleAsync();
+        var response = await QueryAsync(query);
+        Assert.True(fits(response), JsonSerializer.Serialize(response));
+        return response;
+    }
 
     public Task PublishAsync(object message)
     {
@@ -99,6 +112,13 @@ internal sealed class RecommendationHost : IAsyncDisposable
     /// <summary>Waits until all published messages are consumed.</summary>
     public Task ConsumedAsync() => _messages.WaitAsync();
 
+    /// <summary>Waits until the service is quiet.</summary>
+    public async Task SettleAsync()
+    {
+        await ConsumedAsync();
+        await _host.SettleAsync();
+    }
+
     /// <summary>Promotes a model fitted to these baskets, and waits until it is served.</summary>
     public async Task PromoteAsync(params string[][] baskets)
     {
@@ -110,8 +130,7 @@ internal sealed class RecommendationHost : IAsyncDisposable
     public async Task PromoteRatingsAsync(IEnumerable<(int User, string Item, float Rating)> ratings)
     {
         await PublishAsync(_models!.OfferRatings(version: 1, [.. ratings]));
-        await Eventually.BeTrueAsync(async () =>
-            (await Read.GetAsync("/v1/ratings?customerId=nobody&productId=nothing")).IsSuccessStatusCode);
+        await SettleAsync();
     }
 
     /// <summary>Creates a placement and waits until it can be requested.</summary>
@@ -119,22 +138,13 @@ internal sealed class RecommendationHost : IAsyncDisposable
     {
         using var made = await Ops.PutAsJsonAsync($"/v1/placements/{name}", placement);
         made.EnsureSuccessStatusCode();
-        await Eventually.BeTrueAsync(async () =>
-            (await Read.GetAsync($"/v1/recommendations?placement={name}")).IsSuccessStatusCode);
+        await SettleAsync();
     }
 
     public async Task SendCatalogueAsync(params ProductChanged[] products)
     {
         await Task.WhenAll(products.Select(PublishAsync));
-
-        // The caches refresh independently, and a popular list built from only some products would rank those first.
-        var catalogue = Service.Services.GetRequiredService<Catalogue>();
-        var lists = Service.Services.GetRequiredService<PopularLists>();
-        await Eventually.BeTrueAsync(() => Task.FromResult(products.All(sent =>
-            catalogue.Listed.Any(one => one.Id == sent.ProductId)
-            && lists.Popular.Any(one => one.Product.Id == (sent.Group ?? sent.ProductId)))));
-        var groups = products.Where(sent => sent.Stock != 0).DistinctBy(sent => sent.Group ?? sent.ProductId).Count();
-        await QueryAsync("placement=trending&count=50", response => response.Items.Count >= groups);
+        await SettleAsync();
     }
 
     public static ProductChanged Product(

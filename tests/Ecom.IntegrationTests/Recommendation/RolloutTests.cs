@@ -47,7 +47,9 @@ public sealed class RolloutTests : IAsyncLifetime
         Assert.Equal(1, (await _shop.QueryAsync("")).Model!.Version);
         var assigned = shown.Count(one => one.Model!.Version == 2);
         Assert.InRange(assigned, 10, 30);
-        await Eventually.ReadAsync(ListAsync, all => all[2].Visitors + all[2].PreviousVisitors >= 100);
+        await _shop.SettleAsync();
+        var all = await ListAsync();
+        Assert.True(all[2].Visitors + all[2].PreviousVisitors >= 100);
         await ClickAsync(shown, "cup-1");
 
         var failed = (await WaitForAsync("4/1 running", "3/1 superseded", "2/1 rolled-back"))[2];
@@ -119,15 +121,19 @@ public sealed class RolloutTests : IAsyncLifetime
         _clock.Now += TimeSpan.FromMinutes(1);
         await Eventually.ReadAsync(() => redis.KeyExistsAsync(lists), count => count == 2);
         await _shop.QueryAsync("customerId=ann");
-        await Eventually.ReadAsync(ListAsync, all => all[0].Visitors + all[0].PreviousVisitors == 1);
+        await _shop.SettleAsync();
+        var all = await ListAsync();
+        Assert.Equal(1, all[0].Visitors + all[0].PreviousVisitors);
 
         await _shop.PublishAsync(new CustomerErased
         {
             EventId = Guid.NewGuid(), CustomerId = "ann", RequestedAt = _clock.Now, PartitionKey = "ann",
         });
 
-        await Eventually.ReadAsync(() => redis.KeyExistsAsync(lists), count => count == 0);
-        await Eventually.ReadAsync(ListAsync, all => all[0].Visitors + all[0].PreviousVisitors == 0);
+        await _shop.SettleAsync();
+        Assert.Equal(0, await redis.KeyExistsAsync(lists));
+        all = await ListAsync();
+        Assert.Equal(0, all[0].Visitors + all[0].PreviousVisitors);
     }
 
     [Fact]
@@ -219,8 +225,8 @@ public sealed class RolloutTests : IAsyncLifetime
     private async Task AddTrafficAsync()
     {
         await ClickAsync(await VisitAsync(20), "cup-1");
-        await Eventually.ReadAsync(
-            () => _shop.Ops.GetFromJsonAsync<JsonNode>("/v1/rollouts/traffic"), one => (bool)one!["isSufficient"]!);
+        await _shop.SettleAsync();
+        Assert.True((bool)(await _shop.Ops.GetFromJsonAsync<JsonNode>("/v1/rollouts/traffic"))!["isSufficient"]!);
     }
 
     private async Task<ModelPromoted> PromoteAsync(int version, ModelPromoted? promoted = null)

@@ -31,8 +31,9 @@ public sealed class RuleTests
             when = new { brands = new[] { "acme" }, priceTo = 150 },
             exclude = true,
         });
-        var tried = await Eventually.ReadAsync(
-            () => SimulateAsync(shop, rule), found => found.GetProperty("answers").GetInt32() > 0);
+        await shop.SettleAsync();
+        var tried = await SimulateAsync(shop, rule);
+        Assert.True(tried.GetProperty("answers").GetInt32() > 0);
         Assert.Equal(1, tried.GetProperty("changed").GetInt32());
         Assert.Equal(1, tried.GetProperty("changedShare").GetDouble());
         Assert.Equal("a", tried.GetProperty("lost")[0].GetProperty("productId").GetString());
@@ -63,8 +64,8 @@ public sealed class RuleTests
         Assert.Equal(["d", "a"], (await shop.QueryAsync("placement=home&count=2", a => a.Products[0] == "d")).Products);
 
         var second = await DraftAsync(shop, Pin("c", priority: 0));
-        var tried = await Eventually.ReadAsync(
-            () => SimulateAsync(shop, second), found => found.GetProperty("conflicts").GetArrayLength() > 0);
+        await shop.SettleAsync();
+        var tried = await SimulateAsync(shop, second);
         Assert.Contains(
             $"Rule {first} (Pin d) wants position 1 too: rule {first} gets it.",
             tried.GetProperty("conflicts")[0].GetString(),
@@ -128,7 +129,8 @@ public sealed class RuleTests
     {
         await using var shop = await StartAsync(new SetClock(_now));
         await shop.QueryAsync("placement=home&customerId=ann&count=1");
-        await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 1);
+        await shop.SettleAsync();
+        Assert.Equal(1, await CountAsync(shop));
         await shop.PublishAsync(new CustomerErased
         {
             EventId = Guid.NewGuid(),
@@ -136,7 +138,8 @@ public sealed class RuleTests
             RequestedAt = _now,
             PartitionKey = "ann",
         });
-        await Eventually.BeTrueAsync(async () => await CountAsync(shop) == 0);
+        await shop.ConsumedAsync();
+        Assert.Equal(0, await CountAsync(shop));
     }
 
     private static async Task<RecommendationHost> StartAsync(SetClock clock)

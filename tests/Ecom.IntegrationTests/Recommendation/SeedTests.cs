@@ -1,5 +1,4 @@
 using Ecom.Contracts.Behaviour;
-using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 
@@ -55,8 +54,6 @@ public sealed class SeedTests
         var response = await host.QueryAsync(
             "placement=product&productId=a", found => found.Items[0].Reason is { Code: "goes_with", ProductId: "a" });
         Assert.Equal("b", response.Products[0]);
-        await Eventually.BeTrueAsync(async () =>
-            (await host.Read.GetAsync("/v1/recommendations?placement=product&productId=tree")).IsSuccessStatusCode);
         response = await host.QueryAsync(
             "placement=product&productId=tree&count=4", found => found.Items[0].Reason.Code == "goes_with");
 

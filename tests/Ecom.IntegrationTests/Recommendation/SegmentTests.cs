@@ -78,7 +78,8 @@ public sealed class SegmentTests
             RequestedAt = DateTimeOffset.UtcNow,
             PartitionKey = "cheap-1",
         });
-        await Eventually.BeTrueAsync(async () => await CountAsync(connection) == 7);
+        await shop.ConsumedAsync();
+        Assert.Equal(7, await CountAsync(connection));
 
         await shop.PublishAsync(InSegment("cheap-1", "Bargain hunters"));
         await ReceiveAsync(shop, 9);
@@ -111,7 +112,8 @@ public sealed class SegmentTests
         }
 
         await using var connection = await shop.ConnectAsync();
-        await Eventually.BeTrueAsync(async () => await CountAsync(connection) == 8);
+        await shop.ConsumedAsync();
+        Assert.Equal(8, await CountAsync(connection));
         await ReceiveAsync(shop, 12, "order-placed");
         return shop;
     }

@@ -74,7 +74,8 @@ public sealed class VariantTests
         await host.QueryAsync("placement=product&productId=cup&count=1", list => list.Products is ["tee-S" or "tee-M"]);
 
         await host.PublishAsync(Tee("S") with { Version = 2, Stock = 0 });
-        await Eventually.ReadAsync(() => ExplainAsync(host, "tee-S"), why => why == "tee-S  not_sold tee-M");
+        await host.SettleAsync();
+        Assert.Equal("tee-S  not_sold tee-M", await ExplainAsync(host, "tee-S"));
         Assert.Equal("tee-M 1  ", await ExplainAsync(host, "tee"));
 
         await host.PublishAsync(Tee("M") with { Version = 2, Stock = 0 });

@@ -35,7 +35,6 @@ public sealed class VisitorListTests : IAsyncLifetime
             Product("soap-S") with { Group = "soap" },
             Product("soap-XL") with { Group = "soap", Names = new Dictionary<string, string> { ["de"] = "Ölseife" } },
         ]);
-        await _host.QueryAsync("placement=trending&count=50", list => list.Items.Count == 27);
     }
 
     public Task DisposeAsync() => _host.DisposeAsync().AsTask();
@@ -54,7 +53,7 @@ public sealed class VisitorListTests : IAsyncLifetime
         ]);
         await SendAsync(Cancellation(undone[0]), Refund(undone[2]));
         await AddEarlierReleasesDataAsync();
-        await _host.Service.Services.GetRequiredService<RepurchaseLoader>().EstimateAsync(default);
+        await JobCycle.RunAsync<RepurchaseLoader>(_host.Service);
         Assert.Empty(await GetAsync("buy-again&customerId=once"));
 
         _host.Clock!.Now = _now.AddDays(14);
@@ -64,7 +63,7 @@ public sealed class VisitorListTests : IAsyncLifetime
         Assert.Empty(await GetAsync("buy-again&customerId=undone"));
         for (var customer = 0; customer < 20; customer++)
         {
-            await ExpectAsync($"buy-again&customerId=c{customer}", _coffees[customer % 6]);
+            Assert.Equal([_coffees[customer % 6]], await GetAsync($"buy-again&customerId=c{customer}"));
         }
 
         await _host.PromoteAsync(_coffees, _jackets);

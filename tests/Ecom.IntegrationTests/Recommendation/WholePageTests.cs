@@ -75,10 +75,10 @@ public sealed class WholePageTests(WholePageTests.TeaShop shop) : IClassFixture<
         var click = Act(InteractionKind.ProductClicked, "x", "tea0", ranking.RecommendationId, DateTimeOffset.UtcNow);
         await Host.PublishAsync(new InteractionsRecorded { Interactions = [click] });
 
-        var days = await Eventually.ReadAsync(
-            () => Host.Read.GetFromJsonAsync<JsonArray>("/v1/metrics/placements?placement=search"),
-            found => found is [{ } day] && (double)day["clickRate"]! > 0);
-        Assert.Equal((0.25, 0), ((double)days![0]!["clickRate"]!, (int)days[0]!["modelVersion"]!));
+        await Host.SettleAsync();
+        var days = await Host.Read.GetFromJsonAsync<JsonArray>("/v1/metrics/placements?placement=search");
+        var day = Assert.Single(days!)!;
+        Assert.Equal((0.25, 0), ((double)day["clickRate"]!, (int)day["modelVersion"]!));
     }
 
     [Fact]
@@ -104,9 +104,9 @@ public sealed class WholePageTests(WholePageTests.TeaShop shop) : IClassFixture<
         Assert.Equal([null, single.Arm, single.Arm], lists.Select(list => list.Arm));
         Assert.Equal([3, 3, 25], lists.Select(list => list.Items.Count));
         Assert.Distinct(lists.SelectMany(list => list.Items).Select(item => item.Group));
-        await Eventually.ReadAsync(
-            () => Host.Read.GetFromJsonAsync<JsonArray>("/v1/metrics/placements?placement=shelf"),
-            days => days!.Where(day => (int)day!["experiment"]! > 0).Sum(day => (int)day!["answers"]!) == 3);
+        await Host.SettleAsync();
+        var days = await Host.Read.GetFromJsonAsync<JsonArray>("/v1/metrics/placements?placement=shelf");
+        Assert.Equal(3, days!.Where(day => (int)day!["experiment"]! > 0).Sum(day => (int)day!["answers"]!));
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ecom.Algorithms.Repurchase;
 using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Visitors;
@@ -15,10 +14,7 @@ internal sealed class RepurchaseLoader(
     // A small shop is read every few seconds, and the largest sample every seven minutes.
     private static readonly TimeSpan _pausePerLine = TimeSpan.FromMilliseconds(2);
 
-    private (long At, int Lines) _last;
-
-    /// <summary>Estimates the intervals now, and returns the number of order lines that it read.</summary>
-    public async Task<int> EstimateAsync(CancellationToken cancellation)
+    protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var (sample, lines) = (new List<IEnumerable<Purchase>>(), 0);
         var buyers = await store.ReadBuyersAsync(RepurchaseCounts.MaxOrders, cancellation);
@@ -30,14 +26,6 @@ internal sealed class RepurchaseLoader(
         }
 
         intervals.Estimate(sample);
-        return lines;
-    }
-
-    protected override async Task RefreshAsync(CancellationToken cancellation)
-    {
-        if (Stopwatch.GetElapsedTime(_last.At) >= _last.Lines * _pausePerLine)
-        {
-            _last = (Stopwatch.GetTimestamp(), await EstimateAsync(cancellation));
-        }
+        Pause(lines * _pausePerLine);
     }
 }
