@@ -1,4 +1,6 @@
+using System.Text.Json;
 using Ecom.IntegrationTests.Infrastructure;
+using Ecom.Shops;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -11,8 +13,8 @@ namespace Ecom.IntegrationTests.Lending;
 
 /// <summary>A running service without data, which one test after another has to itself.</summary>
 /// <remarks>
-/// A host is stopped instead of lent again if its test brought a server, restarted it, changed its schema or its
-/// queues, or left messages behind.
+/// A host is stopped instead of lent again if its test brought a server, restarted it, changed its schema, its
+/// queues or the shop's settings, or left messages behind.
 /// </remarks>
 internal sealed class LentHost
 {
@@ -165,6 +167,7 @@ internal sealed class LentHost
         var queues = Service.Services.GetRequiredService<IBusControl>().CheckHealth().Endpoints.Keys.Order();
         var addresses = Service.Services.GetRequiredService<IConfiguration>().GetSection("Services").AsEnumerable();
         return string.Concat(queues) + string.Concat(addresses.Where(one => !_perTest.Contains(one.Key)))
+            + JsonSerializer.Serialize(Service.Services.GetRequiredService<Shop>().Description)
             + await ServiceTables.DescribeAsync(Database);
     }
 
