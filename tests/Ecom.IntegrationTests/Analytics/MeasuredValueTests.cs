@@ -29,6 +29,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
         await using var replica = await analytics.ConnectAsync(
             ("Recommendation", shop.Service), ("Profiling", Service));
         await StartHoldoutAsync(shop);
+        await shop.QueryAsync("placement=trending");
         await VisitAndOrderAsync(shop);
 
         var early = (await replica.ReadValueAsync(November)).Measured;
@@ -86,7 +87,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
         await shop.Ops.PutAsJsonAsync("/v1/control-group", new { share = 0.3 });
         Assert.True((await shop.QueryAsync($"placement=cart&customerId=ann&anonymousId={control[0].Id}")).ControlGroup);
         await using var database = await shop.ConnectAsync();
-        await Quiet.SettleAsync(shop.Service);
+        await shop.SettleAsync();
         Assert.Equal(400, await database.QuerySingleAsync<long>("select count(*) from exposures where experiment = 2"));
 
         // Orders count long after the first visit, but not once the group has ended.
@@ -136,7 +137,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
 
         await RetentionPeriods.ApplyAsync(shop.Service, "assignments", 100);
         await RetentionPeriods.ApplyAsync(shop.Service, "guests", 100);
-        await Quiet.SettleAsync(shop.Service);
+        await shop.SettleAsync();
 
         Assert.Equal((0, 2), (await CountProductsAsync(earlyBuyer), await CountProductsAsync(lateBuyer)));
         Assert.Empty((await ExportAsync(visitor))["experiments"]?.AsArray() ?? []);
@@ -162,7 +163,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
     private static async Task SendAsync(RecommendationHost shop, params object[] messages)
     {
         await Task.WhenAll(messages.Select(shop.PublishAsync));
-        await Quiet.SettleAsync(shop.Service);
+        await shop.SettleAsync();
     }
 
     private static (long?, long?, long?, bool?) GetInterval(ValueFigure figure) =>
@@ -191,7 +192,7 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
         var none = visits.FindAll(one => one.List is { Arm: "none", Items: [] });
         var shown = visits.FindAll(one => one.List.Arm == "shown");
         Assert.Equal((120, 120), (none.Count, shown.Count));
-        await Quiet.SettleAsync(shop.Service);
+        await shop.SettleAsync();
         var clicks = shown[..3].ConvertAll(
             one => Act(InteractionKind.RecommendationClicked, one.Id, "mug", one.List.RecommendationId, Now));
         await SendAsync(

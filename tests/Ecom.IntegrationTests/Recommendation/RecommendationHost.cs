@@ -122,6 +122,8 @@ internal sealed class RecommendationHost : IAsyncDisposable
     /// <summary>Promotes a model fitted to these baskets, and waits until it is served.</summary>
     public async Task PromoteAsync(params string[][] baskets)
     {
+        // An event that arrives together with a model reaches a list only after the visitor's next request.
+        await ConsumedAsync();
         await PublishAsync(_models!.Offer(version: 1, baskets));
         await QueryAsync("placement=home", response => response.Model is not null);
     }

@@ -239,6 +239,7 @@ public sealed class RecommendationTests : IAsyncLifetime
         await _host.ConsumedAsync();
         var promotion = _host.Models.Offer(version, baskets);
         await _host.PublishAsync(promotion);
+        await _host.SettleAsync();
         return promotion;
     }
 

@@ -28,6 +28,7 @@ public sealed class LearntWeightsTests(Backends backends) : IClassFixture<Backen
 
         await training.TrainAsync("als", new { factors = 8, iterations = 5 });
         var promoted = await training.ReceiveAsync<ModelPromoted>(one => one.Model == "recommendation");
+        await shop.SettleAsync();
 
         var weights = promoted.EventWeights!;
         Assert.Equal(1, weights["purchase"]);
