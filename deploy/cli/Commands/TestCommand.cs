@@ -36,9 +36,9 @@ internal static class TestCommand
         };
         command.Validators.Add(result =>
         {
-            if (result.GetValue(all) && result.GetValue(system))
+            if (result.GetValue(system) && new[] { all, unit }.FirstOrDefault(result.GetValue) is { } other)
             {
-                result.AddError("--all cannot be combined with --system. Run one after the other.");
+                result.AddError($"{other.Name} cannot be combined with --system. Run one after the other.");
             }
         });
         command.SetAction(async (parsed, cancellation) =>
