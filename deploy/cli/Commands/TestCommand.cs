@@ -17,7 +17,7 @@ internal static class TestCommand
     public static Command Create()
     {
         var all = new Option<bool>("--all") { Description = "Adds the analyzers and the slow tests." };
-        var filter = new Option<string?>("--filter") { Description = "A dotnet test filter, such as Name~Fraud." };
+        var filter = new Option<string?>("--filter") { Description = "A dotnet test filter, such as Fraud." };
         var unit = new Option<bool>("--unit") { Description = "Only unit tests; needs no server." };
         var keep = new Option<bool>("--keep") { Description = "Leaves the tests' servers running for the next run." };
         var changed = new Option<string?>("--changed")
