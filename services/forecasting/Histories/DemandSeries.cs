@@ -17,6 +17,12 @@ namespace Ecom.Forecasting.Histories;
 /// <param name="Days">The days.</param>
 internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Shop, DateOnly[] Days)
 {
+    // A pause is compared with the days before it. It is too long for chance below this probability, and a longer one
+    // than the maximum is an off-season or the end of the product.
+    private const int UsualDays = 56;
+    private const double MinChanceOfPause = 0.001;
+    private const int MaxPauseDays = 180;
+
     /// <summary>The series of a product that has never sold.</summary>
     public static DemandSeries Empty { get; } = new([], [], [], []);
 
@@ -78,9 +84,24 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
         var end = Math.Min(
             outOfStock.Length, stockOut.Back is { } back ? back.DayNumber - start.DayNumber : int.MaxValue);
         var inStock = stockOut.InStock is { } known ? known.DayNumber - start.DayNumber : -1;
+        if (stockOut.FirstReport?.DayNumber - start.DayNumber is int report && !HadSoldOut(hadSale, report))
+        {
+            inStock = report - 1;
+        }
+
         for (var day = end - 1; day > inStock && day >= 0 && !hadSale[day]; day--)
         {
             outOfStock[day] = true;
         }
+    }
+
+    // A first report of 0 does not say since when. It explains the pause before it only if chance does not.
+    private static bool HadSoldOut(bool[] hadSale, int report)
+    {
+        var before = hadSale.AsSpan(0, Math.Clamp(report, 0, hadSale.Length));
+        var sold = before[..(before.LastIndexOf(true) + 1)];
+        var pause = before.Length - sold.Length;
+        var chanceOfSale = (double)sold[Math.Max(0, sold.Length - UsualDays)..].Count(true) / UsualDays;
+        return pause <= MaxPauseDays && Math.Pow(1 - chanceOfSale, pause) < MinChanceOfPause;
     }
 }

@@ -262,7 +262,7 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
     {
         const string Sql = """
             select product_id, (in_stock_at at time zone @zone)::date as in_stock,
-                   (back_at at time zone @zone)::date as back
+                   (out_at at time zone @zone)::date as reported, (back_at at time zone @zone)::date as back
             from stock_outs
             where product_id = any(@Products) and coalesce((out_at at time zone @zone)::date <= @until::date, true)
             """;
@@ -281,6 +281,12 @@ internal sealed record StockOut
     /// <summary>The last earlier day on which the shop reported stock, or null if it never did.</summary>
     public DateOnly? InStock { get; init; }
 
+    /// <summary>The day on which the shop reported a stock of 0, or null if the stock-out is inferred.</summary>
+    public DateOnly? Reported { get; init; }
+
     /// <summary>The day on which there was stock again; null if there is none yet.</summary>
     public DateOnly? Back { get; init; }
+
+    /// <summary>The day of the report if no stock was reported before it, or else null.</summary>
+    public DateOnly? FirstReport => InStock is null ? Reported : null;
 }

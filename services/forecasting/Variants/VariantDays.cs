@@ -104,7 +104,8 @@ internal sealed record VariantDays(ProductHistory Product, double[] Units, doubl
         var (firstSale, end) = (Product.Series.Days.FirstOrDefault(DateOnly.MaxValue), Product.EndOfSale);
         foreach (var (index, day) in days.TakeWhile(day => day < firstSale && day <= end).Index())
         {
-            var isOut = Product.StockOuts.Any(gap => !(day <= gap.InStock) && !(day >= gap.Back));
+            var isOut = Product.StockOuts
+                .Any(gap => !(day <= gap.InStock) && !(day < gap.FirstReport) && !(day >= gap.Back));
             Exposure[index] = isOut || day < listed ? 0 : 1;
         }
     }

@@ -65,6 +65,16 @@ public sealed class AssortmentForecasterTests
     }
 
     [Fact]
+    public void A_first_report_of_no_stock_gives_no_demand_to_a_size_that_never_sold()
+    {
+        var unsold = Sell("XL", _ => 0) with { StockOuts = [new StockOut { ProductId = "XL", Reported = _origin }] };
+
+        var forecasts = Forecast([Sell("S", _ => 2), Sell("M", _ => 6), unsold]);
+
+        Assert.InRange(forecasts[2].Next28Days, 0, 1);
+    }
+
+    [Fact]
     public async Task A_new_group_takes_the_curve_of_its_category()
     {
         var others = Enumerable.Range(0, 5).SelectMany(number =>

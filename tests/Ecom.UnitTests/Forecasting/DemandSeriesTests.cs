@@ -27,6 +27,24 @@ public sealed class DemandSeriesTests
         Assert.Equal([4, 0, 0], Series([(0, 4)], origin: 3, Out(inStock: 2, back: null)));
 
     [Fact]
+    public void A_first_report_of_no_stock_does_not_explain_the_pause_of_a_slow_seller()
+    {
+        var series = Series([(0, 1), (2, 1)], origin: 98, Out(null, null) with { Reported = _first.AddDays(92) });
+
+        Assert.Equal([1, 0, 1, .. new double[89]], series);
+    }
+
+    [Fact]
+    public void A_first_report_of_no_stock_explains_the_pause_of_a_good_seller()
+    {
+        (int, int)[] sales = [.. Enumerable.Range(0, 28).Select(day => (day, 2))];
+
+        var series = Series(sales, origin: 97, Out(null, null) with { Reported = _first.AddDays(98) });
+
+        Assert.Equal(Enumerable.Repeat(2.0, 28), series);
+    }
+
+    [Fact]
     public void A_product_that_sells_at_zero_stock_is_not_out_of_stock() =>
         Assert.Equal([4, 0, 0, 4, 0, 0, 4], Series([(0, 4), (3, 4), (6, 4)], origin: 6, Out(null, null)));
 
