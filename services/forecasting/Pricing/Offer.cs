@@ -25,7 +25,7 @@ internal sealed record Offer
     /// <summary>The mean unit cost, or null if it is unknown.</summary>
     public long? Cost { get; init; }
 
-    /// <summary>The expected demand at today's list price.</summary>
+    /// <summary>The expected demand at today's list price, for the variants that are in stock or on order.</summary>
     public required double Units { get; init; }
 
     /// <summary>The expected demand of the following period of the same length, or null if it is unknown.</summary>
@@ -45,6 +45,9 @@ internal sealed record Offer
 
     /// <summary>Whether the stock runs out before an order can arrive.</summary>
     public bool IsShort { get; init; }
+
+    /// <summary>Whether no variant has stock or an open order.</summary>
+    public bool IsSoldOut { get; init; }
 
     /// <summary>The kind of plan, a test or a markdown, that sets its price; null if there is none.</summary>
     public string? PlanKind { get; init; }

@@ -1,6 +1,7 @@
 using Ecom.Algorithms.Pricing;
 using Ecom.Forecasting.PricePlans;
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Sales;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
@@ -75,6 +76,7 @@ internal sealed class OfferReader(
             sql,
             new { category, productId, shop.BaseCurrency, since, now, today = shop.GetDay(now), Offer.MinTriedRatio },
             cancellation);
+        rows = await MarkSoldOutAsync(rows, now, cancellation);
         var known = await prices.ReadAsync([.. rows.Select(row => row.ProductId)], cancellation);
         var all = await rules.ReadAsync(cancellation);
         return
@@ -84,9 +86,18 @@ internal sealed class OfferReader(
         ];
     }
 
+    private async Task<List<Variant>> MarkSoldOutAsync(
+        List<Variant> rows, DateTimeOffset now, CancellationToken cancellation)
+    {
+        string[] empty = [.. rows.Where(row => row.Stock == 0).Select(row => row.ProductId)];
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var coming = await DeliveryReader.ReadAsync(connection, empty, shop, now, cancellation);
+        return rows.ConvertAll(row => row with { IsSoldOut = row.Stock == 0 && !coming.Contains(row.ProductId) });
+    }
+
     private Offer Combine(Variant[] rows, ProductPrices[] variants, IReadOnlyList<PriceRules> all)
     {
-        var units = Array.ConvertAll(rows, row => row.GetUnits());
+        var units = Array.ConvertAll(rows, row => row.IsSoldOut ? 0 : row.GetUnits());
         var main = rows[Array.IndexOf(units, units.Max())];
         var costs = rows.Zip(units, (row, sold) => (row.Cost, Weight: sold + 1e-6)).Where(one => one.Cost is not null)
             .ToArray();
@@ -98,13 +109,14 @@ internal sealed class OfferReader(
                 ? null
                 : (long)Math.Round(costs.Sum(one => one.Cost!.Value * one.Weight) / costs.Sum(one => one.Weight)),
             Units = units.Sum(),
-            LaterUnits = main.LaterUnits is null ? null : rows.Sum(row => row.LaterUnits?.Sum()),
+            LaterUnits = main.LaterUnits is null ? null : rows.Sum(row => row.IsSoldOut ? 0 : row.LaterUnits?.Sum()),
             Elasticity = main.Elasticity,
             Deviation = main.ElasticityDeviation ?? 0,
             OwnShare = main.ElasticityOwnShare ?? 0,
             MarketPrice = (long?)rows.Min(row => row.MarketPrice),
             IsShort = rows.All(row => row.Stock is not null)
                 && rows.Sum(row => row.Stock) < units.Sum() * Math.Min(1, (double)main.LeadTimeDays / Offer.Days),
+            IsSoldOut = rows.All(row => row.IsSoldOut),
             Rules = AllowedPrices.FindRules(all, variants[0].Category),
             PlanKind = rows.Max(row => row.PlanKind),
             WasTested = rows.Any(row => row.WasTested),
@@ -128,6 +140,8 @@ internal sealed class OfferReader(
         public long? Cost { get; init; }
 
         public long? Stock { get; init; }
+
+        public bool IsSoldOut { get; init; }
 
         public int LeadTimeDays { get; init; }
 

@@ -122,10 +122,11 @@ internal sealed class PriceAdvisor(Offer offer)
 
     private string? FindObstacle() =>
         offer.PlanKind is { } kind ? $"A {kind} sets its price. Advice resumes when that ends."
+        : offer.IsSoldOut ? "It is sold out, and nothing is on order."
+        : offer.Units < 0.5 ? $"It is not expected to sell in the next {Offer.Days} days."
         : offer.Variants[0].ChargedPrice is { } charged
             ? $"Customers pay {offer.Format(charged)}, so update the catalogue to get advice."
         : offer.Cost is null ? "Its cost is unknown: add it to the catalogue or to the supply terms."
-        : offer.Units < 0.5 ? $"It is not expected to sell in the next {Offer.Days} days."
         : null;
 
     private PriceLimit? FindLimit(long price) =>

@@ -69,6 +69,32 @@ public sealed class PriceAdviceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Advice_counts_only_the_variants_that_are_in_stock_or_on_order()
+    {
+        await SellAsync("tee-s", (order, _) => order, "tee");
+        await SellAsync("tee-m", (order, _) => order, "tee");
+        await _shop.ForecastAllAsync();
+        var both = await AdviseAsync();
+
+        await SellOutAsync("tee-s");
+        var one = await AdviseAsync();
+        await SellOutAsync("tee-m");
+        var none = await AdviseAsync();
+        using var ordered = await Planner.PostAsJsonAsync(
+            "/v1/purchase-orders", new { productId = "tee-m", quantity = 500 });
+
+        Assert.Equal(("raise", "raise"), (both.Action, one.Action));
+        Assert.Equal(0.5, (double)one.Revenue / both.Revenue, 0.05);
+        Assert.Equal(("keep", "Keep 20.00. It is sold out, and nothing is on order."), (none.Action, none.Reason));
+        Assert.Equal("raise", (await AdviseAsync()).Action);
+
+        Task<PriceAdvice> AdviseAsync() => _shop.ReadAsync<PriceAdvice>("/v1/products/tee-m/price-advice");
+
+        Task SellOutAsync(string id) => _shop.Service.Services.GetRequiredService<StockStore>().UpsertAsync(
+            _shop.Product(id, stock: 0) with { Category = "Goods", Price = Pounds(20), Cost = Pounds(17) }, default);
+    }
+
+    [Fact]
     public async Task Coupons_and_other_currencies_show_no_prices_but_a_sheet_of_past_days_does()
     {
         await SellAsync("lamp", (order, price) => price switch

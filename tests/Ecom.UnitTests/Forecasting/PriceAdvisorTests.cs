@@ -35,6 +35,12 @@ public sealed class PriceAdvisorTests
     }
 
     [Fact]
+    public void Nobody_is_asked_for_the_cost_of_a_product_that_no_longer_sells() => Assert.EndsWith(
+        "It is not expected to sell in the next 28 days.",
+        Advise(_offer with { Cost = null, Units = 0 }).Reason,
+        StringComparison.Ordinal);
+
+    [Fact]
     public void A_reduction_needs_margin_and_stock()
     {
         var elastic = _offer with { Elasticity = -5 };
