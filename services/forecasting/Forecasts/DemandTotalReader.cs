@@ -18,7 +18,10 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
     private string Chosen => $"""
         from forecasts
         left join products using (product_id)
-        cross join lateral (select {shop.SelectTaxFactor("forecasts")} as tax_factor offset 0) as tax
+        cross join lateral (
+            select coalesce(price, {PriceStore.SelectPaidPrice("forecasts")}) as unit_price,
+                   {shop.SelectTaxFactor("forecasts")} as tax_factor
+            offset 0) as priced
         cross join lateral unnest(point[:28], price_ratios[:28], low80[:28], high80[:28])
             with ordinality as days (units, ratio, low, high, number)
         where {StockStore.OnSale}
@@ -48,7 +51,7 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
         var sql = $"""
             with parts as (
                 select product_id, category, {(by == "day" ? "origin + number::int" : "null::date")} as day,
-                       sum(units) as units, sum(units * coalesce(ratio, 1)) * min(price) as revenue,
+                       sum(units) as units, sum(units * coalesce(ratio, 1)) * min(unit_price) as revenue,
                        min(tax_factor) as tax_factor,
                        {(by == "day" ? "sum(high - low)" : "min(total_high80 - total_low80)")} / {Width} as deviation
                 {Chosen}
@@ -79,7 +82,7 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
     public async Task<RevenueBaseline> ReadBaselineAsync(CancellationToken cancellation)
     {
         // The first known price also applies to earlier days.
-        const string Sql = $"""
+        var sql = $"""
             with sold as (
                 select product_id, day, sum(units) as units, max(placed_at) as last_at
                 from demand_lines as line
@@ -94,20 +97,20 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
                  where product_id = sold.product_id and changed_at <= last_at order by changed_at desc limit 1),
                 (select price from price_changes
                  where product_id = sold.product_id and price is not null order by changed_at limit 1),
-                price)), 0)::bigint
+                price,
+                {PriceStore.SelectPaidPrice("sold")})), 0)::bigint
             from sold
-            join products using (product_id)
+            left join products using (product_id)
             left join lateral (
                 select discount from recent as promotions
                 where day between first_day and last_day and {PromotionStore.Covers}
                 limit 1) as promoted on true
-            where price is not null
             """;
 
         var today = shop.GetDay(clock.GetUtcNow());
         var (from, to) = (today.AddDays(-28), today.AddDays(-1));
         return new RevenueBaseline(
-            from, to, await database.ExecuteScalarAsync<long>(Sql, new { from, to }, cancellation));
+            from, to, await database.ExecuteScalarAsync<long>(sql, new { from, to }, cancellation));
     }
 
     private sealed record Sums(
@@ -142,6 +145,7 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
 /// <param name="From">The first day.</param>
 /// <param name="To">The last day, which is yesterday.</param>
 /// <param name="Revenue">
-/// The units sold times each day's catalogue price, less entered promotions, in minor units of the base currency.
+/// The units sold times each day's catalogue price, or else the price last paid, less entered promotions. It is in
+/// minor units of the base currency.
 /// </param>
 internal sealed record RevenueBaseline(DateOnly From, DateOnly To, long Revenue);

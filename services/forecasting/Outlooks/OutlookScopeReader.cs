@@ -1,3 +1,4 @@
+using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
@@ -52,7 +53,9 @@ internal sealed class OutlookScopeReader(
     public async Task<IReadOnlyList<ScopeProduct>> ReadProductsAsync(string[]? ids, CancellationToken cancellation)
     {
         var sql = $"""
-            select product_id, name, category, price, origin, {shop.SelectTaxFactor("forecasts")} as tax_factor
+            select product_id, name, category, origin,
+                   coalesce(price, {PriceStore.SelectPaidPrice("forecasts")}) as price,
+                   {shop.SelectTaxFactor("forecasts")} as tax_factor
             from forecasts
             left join products using (product_id)
             where {StockStore.OnSale} {Filter(ids)}

@@ -22,6 +22,17 @@ internal sealed class PriceStore(
         + (select coalesce(sum(hashtext((product_id, category, price, group_id, options)::text)), 0) from products)
         """;
 
+    /// <summary>
+    /// Returns an SQL expression for the product of a table: the mean price of its last paid order lines. It stands in
+    /// for a missing list price.
+    /// </summary>
+    public static string SelectPaidPrice(string table) => $"""
+        (select round(sum(revenue) / sum(units))::bigint
+         from (select revenue, units from order_lines as paid
+               where paid.product_id = {table}.product_id and revenue > 0 and units > 0
+               order by day desc, order_id limit 10) as latest)
+        """;
+
     /// <summary>Reads the shop's discounts, both entered as promotions and detected in orders.</summary>
     /// <param name="from">The first past day to include.</param>
     /// <param name="to">The last past day. Later promotions are planned ones.</param>

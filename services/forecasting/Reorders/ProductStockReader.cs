@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Ecom.Algorithms.Inventory;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.PricePlans;
+using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Returns;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
@@ -65,9 +66,7 @@ internal sealed class ProductStockReader(
     {
         var sql = $"""
             select product_id, name, category,
-                   coalesce(expected_price, price, (
-                       select revenue / nullif(units, 0) from order_lines
-                       where product_id = wanted.product_id order by day desc limit 1)) as price,
+                   coalesce(expected_price, price, {PriceStore.SelectPaidPrice("wanted")}) as price,
                    coalesce(unit_cost, cost) as unit_cost, stock, coalesce(back_orders, 0) as back_orders,
                    coalesce(cost, unit_cost) as cost, {shop.SelectTaxFactor("wanted")} as tax_factor,
                    {IsStocked} as is_stocked, {StockStore.FirstDay} as sold_from,

@@ -145,7 +145,7 @@ public sealed class EventTests : IAsyncLifetime
             insert into cancelled_orders values ('cancelled');
             insert into promotions values ('half', 'Half', 'drinks', null, '2026-11-15', '2026-11-15', 0.5, now(), '');
             insert into order_lines (order_id, product_id, placed_at, day, units, revenue)
-            select id, product, day::date + time '12:00', day::date, 2, 1
+            select id, product, day::date + time '12:00', day::date, 2, 80
             from (values ('too old', 'tea', '2026-10-23'), ('first price', 'tea', '2026-10-24'),
                          ('promoted', 'tea', '2026-11-15'), ('not promoted', 'pen', '2026-11-15'),
                          ('new price', 'tea', '2026-11-20'), ('cancelled', 'tea', '2026-11-20'),
@@ -157,7 +157,7 @@ public sealed class EventTests : IAsyncLifetime
 
         var baseline = await Shop.ReadAsync<JsonElement>("/v1/demand/baseline");
 
-        Assert.Equal(2 * (200 + 125 + 250 + 250), baseline.GetProperty("revenue").GetInt64());
+        Assert.Equal(2 * (200 + 125 + 250 + 250 + 40), baseline.GetProperty("revenue").GetInt64());
     }
 
     [Fact]

@@ -43,10 +43,16 @@ public sealed class OutlookTests
         Assert.Equal([300, 150, 300], months.Take(9..12).Select(one => Math.Round(one.Revenue / one.Expected ?? 0)));
 
         var caps = await client.GetOutlookAsync("week", group: "cap", pastDays: 60);
-        Assert.Equal((2, 1, 6 * 364), (caps.Products, caps.ProductsWithoutPrice, caps.Year.LastYear));
+        Assert.Equal((2, 0, 6 * 364), (caps.Products, caps.ProductsWithoutPrice, caps.Year.LastYear));
         Assert.Equal(new DateOnly(2026, 9, 21), caps.Periods[0].FirstDay);
         Assert.True(caps.Periods[0] is { Sold: 42, Expected: null, LastYear: null });
         Assert.Equal(42, caps.Periods[^1].Expected!.Value, 2.0);
+
+        // The large cap has no list price, and was sold for 2.00.
+        const double MeanPrice = ((2 * 500) + (4 * 200)) / 6.0;
+        var hats = (await shop.ReadAsync<JsonElement>("/v1/demand?category=Hats"))[0];
+        Assert.Equal(MeanPrice, caps.Periods[^1].Revenue / caps.Periods[^1].Expected ?? 0, 5.0);
+        Assert.Equal(MeanPrice, hats.GetProperty("revenue").GetDouble() / hats.GetProperty("units").GetDouble(), 5.0);
 
         var (drinks, all) = (await client.GetOutlookAsync(category: "drinks"), await client.GetOutlookAsync("day"));
         Assert.Equal(drinks.Year.Expected + caps.Year.Expected ?? 0, all.Year.Expected!.Value, 0.01);
