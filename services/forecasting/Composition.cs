@@ -1,7 +1,7 @@
 using Ecom.Algorithms.Trees;
-using Ecom.Forecasting.Backtests;
 using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Evaluation;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Launches;
@@ -56,10 +56,7 @@ internal static class Composition
         builder.Services.AddSingleton<OutlookScopeReader>().AddSingleton<KnownDaysReader>();
         builder.Services.AddSingleton<SearchQuery>();
         builder.Services.AddSingleton<OutlookReport>();
-        builder.Services.AddSingleton<ForecastRecordStore>();
-        builder.Services.AddSingleton<ForecastWeekStore>();
-        builder.Services.AddSingleton<AccuracyDropStore>();
-        builder.Services.AddSingleton<BacktestStore>();
+        builder.Services.AddSingleton<AccuracyStore>();
         builder.Services.AddSingleton<ShopBacktest>();
         builder.Services.AddSingleton<DemandTotalReader>();
         builder.Services.AddSingleton<PromotionStore>();

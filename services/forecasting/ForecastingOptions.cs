@@ -41,7 +41,7 @@ internal sealed class ForecastingOptions
 
     /// <summary>About how many products or groups the weekly backtest of accuracy samples. 0 turns it off.</summary>
     [Range(0, 2_000)]
-    public int BacktestProducts { get; init; } = 300;
+    public int BacktestProducts { get; init; } = 1_000;
 
     /// <summary>How often stock levels are checked for reorder proposals.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]

@@ -83,4 +83,16 @@ public sealed record ForecastAccuracy(
 {
     /// <summary>"live" for forecasts that were served, or "backtest" for those made later from older sales.</summary>
     public string Source { get; init; } = "live";
+
+    /// <summary>The units that the mean of the previous eight weeks expected.</summary>
+    public double PlainMeanExpected { get; init; }
+
+    /// <summary>The units forecast for days without stock. No other member includes them.</summary>
+    public double ExpectedWhileSoldOut { get; init; }
+
+    /// <summary>The part of the units sold that belongs to products without a forecast, such as new ones.</summary>
+    public long SoldWithoutForecast { get; init; }
+
+    /// <summary>The share of the products that were tested. It is below 1 in the backtest of a large shop.</summary>
+    public double? SampleShare { get; init; }
 }

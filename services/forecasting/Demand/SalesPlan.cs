@@ -13,9 +13,6 @@ internal sealed class SalesPlan
 {
     private const int BaselineDays = 56;
 
-    // The baseline: the simple mean that a planner's spreadsheet would use.
-    private static readonly RecentMean _baseline = new(7, BaselineDays);
-
     private readonly ProductHistory _product;
     private readonly DateTimeOffset _now;
     private readonly OrderTerms _terms;
@@ -74,7 +71,7 @@ internal sealed class SalesPlan
     /// <summary>Adds totals, prices and stock levels to a forecast whose units include the factors.</summary>
     public ProductForecast Complete(ProductForecast demand)
     {
-        var (sales, units, days) = (_product.Sales, _product.Series.Units, Math.Min(28, demand.Point.Length));
+        var (sales, days) = (_product.Sales, Math.Min(28, demand.Point.Length));
         var total = demand.Outlook!.GetTotal(demand.Point.Take(days).Sum(), 0, days);
         var stock = StockTargets.Compute(demand.Outlook, _policy);
         return demand with
@@ -87,8 +84,6 @@ internal sealed class SalesPlan
             TotalHigh80 = total.High80,
             TotalLow95 = total.Low95,
             TotalHigh95 = total.High95,
-            PlainTotal = units is [] ? 0 : _baseline.Forecast(units, days).Sum(),
-            PlainWeek = units is [] ? 0 : _baseline.Forecast(units, 7).Sum(),
             PriceRatios = _ratios,
             ListRatios = _lists,
             Elasticity = _response?.Elasticity,

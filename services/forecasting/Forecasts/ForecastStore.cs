@@ -33,15 +33,8 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
     /// <summary>Saves a batch, advances the run's cursor and publishes the demand in one transaction.</summary>
     /// <param name="runId">The run.</param>
     /// <param name="forecasts">The forecasts to serve, ordered by product ID.</param>
-    /// <param name="recorded">
-    /// The forecasts that accuracy is measured on. They exclude today's sales, because they predict them.
-    /// </param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public async Task SaveAsync(
-        long runId,
-        IReadOnlyList<ProductForecast> forecasts,
-        IReadOnlyList<ProductForecast> recorded,
-        CancellationToken cancellation)
+    public async Task SaveAsync(long runId, IReadOnlyList<ProductForecast> forecasts, CancellationToken cancellation)
     {
         const string Progress = """
             update forecast_runs
@@ -52,12 +45,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         await using var connection = await database.OpenConnectionAsync(cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await PublishAsync(connection, forecasts, cancellation);
-
-        // Weeks are added up from the stored rows.
-        await ForecastWriter.SaveAsync(connection, recorded, cancellation);
-        await ForecastRecordStore.AddAsync(connection, recorded, cancellation);
-        await ForecastWeekStore.AddAsync(connection, recorded, cancellation);
-        await ForecastWriter.SaveAsync(connection, [.. forecasts.Except(recorded)], cancellation);
+        await ForecastWriter.SaveAsync(connection, forecasts, cancellation);
         await connection.ExecuteAsync(
             Progress, new { runId, cursor = forecasts[^1].ProductId, forecasts.Count }, cancellation);
         await transaction.CommitAsync(cancellation);

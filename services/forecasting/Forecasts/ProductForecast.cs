@@ -65,15 +65,6 @@ internal sealed record ProductForecast
     public double[]? TotalErrors { get; init; }
 
     /// <summary>
-    /// The baseline for the next 28 days, which is a simple mean of eight weeks. It is stored with the accuracy
-    /// records.
-    /// </summary>
-    public double PlainTotal { get; init; }
-
-    /// <summary>The baseline for a single week.</summary>
-    public double PlainWeek { get; init; }
-
-    /// <summary>
     /// The planned price on each day, relative to the list price. Read days after the horizon through
     /// <see cref="DailyRatios"/>. It is null in forecasts stored before this column existed.
     /// </summary>

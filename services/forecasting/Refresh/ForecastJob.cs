@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Ecom.Forecasting.Backtests;
 using Ecom.Forecasting.Demand;
+using Ecom.Forecasting.Evaluation;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Prices.History;
@@ -26,9 +26,7 @@ internal sealed partial class ForecastJob(
     ForecastStore forecasts,
     RunStore runs,
     ShopEstimateStore estimates,
-    ForecastRecordStore records,
-    ForecastWeekStore weeks,
-    AccuracyDropStore falls,
+    AccuracyStore accuracy,
     ShopBacktest backtest,
     CorrectionStore corrections,
     AssortmentForecaster forecaster,
@@ -97,14 +95,13 @@ internal sealed partial class ForecastJob(
                 AssortmentForecaster.Divide(batch).ToArray(), group => Forecast(group, learnt), cancellation));
         await foreach (var groups in batches.ReadAheadAsync())
         {
-            products += await SaveAsync(run.RunId, groups, cancellation);
+            products += await SaveAsync(run.RunId, origin, groups, cancellation);
         }
 
         await estimates.SaveAsync(learnt.Known.Growth, learnt.Known.Demand?.Service, cancellation);
         await forecasts.FinishRunAsync(run.RunId, origin, cancellation);
-        await records.CompareAsync(origin, cancellation);
-        await weeks.CompareAsync(origin, cancellation);
-        if (await falls.FindAsync(run.RunId, origin, cancellation) is { } drop)
+        await accuracy.CompareAsync(origin, cancellation);
+        if (await accuracy.FindDropAsync(run.RunId, origin, cancellation) is { } drop)
         {
             LogAccuracyDrop(drop.Accuracy, drop.Expected);
         }
@@ -131,12 +128,15 @@ internal sealed partial class ForecastJob(
             forecast => forecast with { RunId = learnt.RunId });
     }
 
-    private async Task<int> SaveAsync(long runId, GroupResult[] groups, CancellationToken cancellation)
+    private async Task<int> SaveAsync(long runId, DateOnly origin, GroupResult[] groups, CancellationToken cancellation)
     {
         ProductForecast[] served = [.. groups.SelectMany(group => group.Served)];
         if (served.Length > 0)
         {
-            await forecasts.SaveAsync(runId, served, [.. groups.SelectMany(group => group.Recorded)], cancellation);
+            // The records come first, because a resumed run repeats only what lies after the saved cursor.
+            var records = groups.SelectMany(group => group.Recorded).SelectMany(AccuracyRecord.FromServed);
+            await accuracy.AddAsync(origin, records, cancellation);
+            await forecasts.SaveAsync(runId, served, cancellation);
             await corrections.RecordForecastsAsync([.. groups.SelectMany(group => group.Corrections)], cancellation);
             Count(served);
         }

@@ -1,8 +1,8 @@
 namespace Ecom.Api.Forecasting;
 
 /// <summary>
-/// Forecasts compared with actual sales, excluding products that were out of stock. Shares are fractions, not
-/// percentages.
+/// Forecasts compared with actual sales. The forecasts of a period with a stock-out count in proportion to its days in
+/// stock. Shares are fractions, not percentages.
 /// </summary>
 public sealed record Accuracy
 {
@@ -10,6 +10,7 @@ public sealed record Accuracy
     public const string Backtest = "backtest";
     public const string ByWeek = "horizon";
     public const string ByMonth = "month";
+    public const string NoMethod = "none";
 
     /// <summary>"live" for forecasts that were served, or "backtest" for those made later from older sales.</summary>
     public string Source { get; init; } = Live;
@@ -26,17 +27,30 @@ public sealed record Accuracy
     /// <summary>The number of units forecast.</summary>
     public required double Expected { get; init; }
 
+    /// <summary>The number of units that the mean of the previous eight weeks expected.</summary>
+    public double PlainMeanExpected { get; init; }
+
+    /// <summary>The units forecast for days without stock. No other field includes them.</summary>
+    public double ExpectedWhileSoldOut { get; init; }
+
+    /// <summary>The part of the units sold that belongs to products without a forecast, such as new ones.</summary>
+    public long SoldWithoutForecast { get; init; }
+
+    /// <summary>The share of the products that were tested. It is below 1 in the backtest of a large shop.</summary>
+    public double? SampleShare { get; init; }
+
     /// <summary>The sum of absolute errors divided by the units sold, or null if nothing was sold.</summary>
     public double? Wape { get; init; }
 
-    /// <summary>The WAPE of a simple mean of the previous eight weeks, for comparison.</summary>
+    /// <summary>The WAPE of the mean of the previous eight weeks, or of all days of a younger shop.</summary>
     public double? PlainMeanWape { get; init; }
 
     /// <summary>The relative bias. A value above 0 means that the forecasts were too high.</summary>
     public double? Bias { get; init; }
 
     /// <summary>
-    /// The share of actual sales totals within the 80 % interval. It is null for single weeks of live forecasts.
+    /// The share of actual sales totals within the 80 % interval, among forecasts without a stock-out. It is null for
+    /// single weeks of live forecasts.
     /// </summary>
     public double? Within80 { get; init; }
 

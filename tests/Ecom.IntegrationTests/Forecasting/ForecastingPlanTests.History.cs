@@ -1,5 +1,6 @@
 using Dapper;
 using Ecom.Api.Forecasting;
+using Ecom.Forecasting.Evaluation;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
@@ -43,15 +44,13 @@ public sealed partial class ForecastingPlanTests
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAllAsync(null, Page, Page, default));
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAllAsync("p1", 0, Page, default));
         await AssertCheapAsync<CorrectionStore>(store => store.ReadAsync(["p1"], _today.AddYears(-1), default));
-        await AssertCheapAsync<AccuracyDropStore>(falls => falls.ReadAsync(Page, Page, default));
-        await AssertCheapAsync<AccuracyDropStore>(falls => falls.FindAsync(1, _today, default));
-        await AssertCheapAsync<ForecastRecordStore>(records => records.CompareAsync(_today, default));
-        await AssertCheapAsync<ForecastWeekStore>(weeks => weeks.ReadAsync(_today.AddDays(-35), 0, Page, default));
-        await AssertCheapAsync<ForecastRecordStore>(
-            records => records.ReadAsync("method", _today.AddDays(-35), 0, Page, default));
+        await AssertCheapAsync<AccuracyStore>(store => store.ReadDropsAsync(Page, Page, default));
+        await AssertCheapAsync<AccuracyStore>(store => store.FindDropAsync(1, _today, default));
+        await AssertCheapAsync<AccuracyStore>(store => store.ReadAsync("live", "horizon", 35, 0, Page, default));
+        await AssertCheapAsync<AccuracyStore>(store => store.ReadAsync("live", "method", 35, 0, Page, default));
 
-        // Twenty weeks are due, and for each the 200 cancellations are too few for their index to be used.
-        await AssertCheapAsync<ForecastWeekStore>(weeks => weeks.CompareAsync(_today, default), max: 4 * MaxRows);
+        // The periods that ended yesterday are due. Today's would rightly read today's sales of all products.
+        await AssertCheapAsync<AccuracyStore>(store => store.CompareAsync(_today.AddDays(-1), default));
     }
 
     [Fact]
@@ -64,8 +63,7 @@ public sealed partial class ForecastingPlanTests
         }
 
         await AssertCheapAsync<DemandTotalReader>(totals => totals.ReadBaselineAsync(default));
-        await AssertCheapAsync<ForecastRecordStore>(
-            records => records.ReadAsync("category", _today.AddDays(-35), 0, Page, default));
+        await AssertCheapAsync<AccuracyStore>(store => store.ReadAsync("live", "category", 35, 0, Page, default));
         await AssertCheapAsync<StockHealthStore>(stock => stock.ReadAsync(new(), 0, Page, default));
         await RunAsync("insert into stock_outs (product_id, out_at) values ('p3', now() - interval '3 days')");
         await AssertCheapAsync<LostSalesReader>(lost => lost.ReadAsync(new(), default));

@@ -81,15 +81,14 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         select order_id, product_id, 10, 1, 1, 5, 20, 7, 0.95,
                case when received_quantity = 0 then 'open' else 'accepted' end, placed_at
         from purchase_orders;
-        insert into forecast_records
-        select 'p' || i, {_day} - back, 'mean', 1, 1, 1, 1, 1, 1, case when back > 28 then 1 end, false
+        insert into accuracy_records (
+            source, days, origin, product_id, method, expected, plain, sold, days_in_stock, due_on)
+        select 'live', days, {_day} - back, 'p' || i, 'mean', array_fill(1, array[28 / days]), 1,
+               array_fill(1, array[ended]), array_fill(days, array[ended]),
+               case when ended < 28 / days then {_day} - back + days * (ended + 1) end
         from (select i, 100 + i % 300 from generate_series(1, {Many}) i
-              union all select i, back from generate_series(1, 5) i, generate_series(0, 99) back) as made (i, back);
-        insert into forecast_weeks
-        select origin, product_id, array[1, 1, 1, 1], 1,
-               array_fill(1, array[least(4, ({_day} - 1 - origin) / 7)]),
-               case when origin >= {_day} - 28 then origin + 7 * (({_day} - 1 - origin) / 7 + 1) end
-        from forecast_records;
+              union all select i, back from generate_series(1, 5) i, generate_series(2, 99) back) as made (i, back),
+             unnest(array[7, 28]) as days, least(28 / days, (back - 2) / days) as ended;
         insert into accuracy_falls select {_day} - i, 0.5, 0.8 from generate_series(1, {Many}) i;
         insert into corrections
         select gen_random_uuid(), 'p' || i, 2, {_day} - 9, {_day} - 2, '', now() - i * interval '1 minute',

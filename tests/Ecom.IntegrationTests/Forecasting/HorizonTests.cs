@@ -24,16 +24,16 @@ public sealed class HorizonTests
         var first = Assert.Single(await ReadWeeksAsync(shop, 1));
         Assert.Equal(new Week("1", 1, 50, 70, 0.4, 0.4, 0.4), first.Round());
 
-        // Only the second week is out of stock, so it is excluded. The three days after the third are not a full week.
+        // The weeks with this day without stock still count. The three days after the third are not a full week.
         await shop.StockAsync("tea", 0);
         await shop.PassAsync(days: 1);
         await shop.StockAsync("tea", 500);
         await shop.PassAsync(days: 19);
         await shop.ForecastAllAsync();
 
-        // The second forecast's first week was also out of stock. Its second week covers days 16 to 22.
+        // The second forecast's weeks cover days 9 to 15 and 16 to 22.
         var weeks = await ReadWeeksAsync(shop, 3);
-        Assert.Equal([("1", 50), ("2", 89), ("3", 140)], weeks.Select(week => (week.Group, week.Sold)));
+        Assert.Equal([("1", 50 + 60), ("2", 35 + 89), ("3", 140)], weeks.Select(week => (week.Group, week.Sold)));
         Assert.Equal(new Week("3", 1, 140, 70, 0.5, 0.5, -0.5), weeks[2].Round());
     }
 

@@ -66,7 +66,7 @@ public sealed class MethodTests : IAsyncLifetime
         await _shop.RestartAsync("Forecasting:ReviewDays", "1");
         await _shop.ForecastAllAsync();
         Assert.Equal(made.Days, (await Read.GetForecastAsync("tea")).Days);
-        Assert.Equal(1, await _shop.CountAsync("forecast_records where method = 'croston'"));
+        Assert.Equal(1, await _shop.CountAsync("accuracy_records where days = 28 and method = 'croston'"));
         Assert.Equal("croston", (await Read.CompareMethodsAsync("tea")).Fixed?.Method);
 
         await Ops.UnfixMethodAsync("tea");

@@ -144,14 +144,17 @@ public sealed class OutlookTests
         var days = await Eventually.ReadAsync(
             () => client.GetAccuracyAsync("day").ToArrayAsync().AsTask(), rows => rows.Length == 3);
         Assert.Equal(
-            [("2026-10-23", 1_120), ("2026-09-25", 280), ("2026-08-28", 280)],
+            [("2026-10-23", 1_148), ("2026-09-25", 280), ("2026-08-28", 280)],
             days.Select(day => (day.Group, day.Sold)));
         Assert.All(days, day => Assert.Equal(("backtest", 280), (day.Source, Math.Round(day.Expected))));
-        Assert.Equal(0.75, days[0].PlainMeanWape!.Value, 0.001);
+        Assert.Equal((1_148 - 280) / 1_148.0, days[0].PlainMeanWape!.Value, 0.001);
+        Assert.Equal((28, 1), (days[0].SoldWithoutForecast, days[0].SampleShare));
         Assert.Equal(
-            [("1", 660), ("2", 420)],
+            [("1", 662), ("2", 424)],
             await client.GetAccuracyAsync("month").Select(month => (month.Group, month.Sold)).ToArrayAsync());
-        Assert.Empty(await shop.ReadAsync<JsonElement[]>("/v1/accuracy?source=live"));
+
+        // A forecast of days that had already passed never becomes a live result, however much more is imported.
+        Assert.Equal(0, await shop.CountAsync("accuracy_records where source = 'live'"));
 
         // Twelve months count from today, which is 1 March.
         var months = (await client.GetOutlookAsync(productId: "new")).Periods;
@@ -159,13 +162,13 @@ public sealed class OutlookTests
         Assert.Equal(months[^3].Expected!.Value, months[^1].Expected!.Value, 2.0);
 
         // After an upgrade, the missing outlooks are computed. The back-test is not repeated.
-        await ExecuteAsync(shop, "delete from outlooks; delete from backtest_records");
+        await ExecuteAsync(shop, "delete from outlooks; delete from accuracy_records");
         Assert.InRange((await client.GetOutlookAsync(productId: "new")).Periods[6].Expected!.Value, 20, 45);
         await shop.RestartAsync("Forecasting:BacktestProducts", "10");
         await Eventually.BeTrueAsync(async () => await shop.CountAsync("outlooks") == 2);
         await shop.ForecastAllAsync();
         Assert.Equal(0, await shop.CountAsync("backtest_progress where days_back <> '{}'"));
-        Assert.Equal(0, await shop.CountAsync("backtest_records"));
+        Assert.Equal(0, await shop.CountAsync("accuracy_records"));
     }
 
     // One order a day at 200 pence a unit. The units may depend on "back", the days before the last.

@@ -84,9 +84,9 @@ public sealed class RelearningTests : IAsyncLifetime
         await RunAsync("""
             update order_lines set units = 2 * units
             where product_id not in ('pen', 'ink') and (@LastDay::date - day) % 28 between 14 and 20;
-            insert into forecast_records
-            select 'tea', @LastDay::date - 27 - back, 'mean', case when back < 7 then 140 else 252 end,
-                   280, 0, 900, 0, 900, case when back > 6 then 280 end, false
+            insert into accuracy_records (source, days, origin, product_id, method, expected, sold, days_in_stock)
+            select 'live', 28, @LastDay::date - 27 - back, 'tea', 'mean',
+                   array[case when back < 7 then 140 else 252 end], '{280}', '{28}'
             from generate_series(0, 60) as back
             """);
         await _shop.PassAsync(days: 1);

@@ -9,7 +9,6 @@ namespace Ecom.IntegrationTests.Forecasting;
 /// <summary>Sales update forecasts between runs. Tea sold one order of four units on each of 56 days.</summary>
 public sealed class UpdateTests : IAsyncLifetime
 {
-    private const string StoredForecasts = "forecast_records join forecast_weeks using (origin, product_id)";
 
     private RunningForecasting _shop = null!;
     private long _runs;
@@ -122,9 +121,8 @@ public sealed class UpdateTests : IAsyncLifetime
     private async Task AssertUndisturbedAsync()
     {
         Assert.Equal(_runs, await _shop.CountAsync("forecast_runs"));
-        Assert.Equal(1, await _shop.CountAsync(StoredForecasts));
-        Assert.Equal(1, await _shop.CountAsync(
-            $"{StoredForecasts} where round(forecast_records.expected) = 112 and forecast_weeks.expected[1] = 28"));
+        Assert.Equal(2, await _shop.CountAsync("accuracy_records"));
+        Assert.Equal(2, await _shop.CountAsync("accuracy_records where round(expected[1]) = 4 * days"));
     }
 
     private async Task<ProductForecast> ExpectAsync(string product, int? units)

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Dapper;
 using DbUp;
+using Ecom.Api.Forecasting;
 using Ecom.Forecasting;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Storage.Postgres;
@@ -111,6 +112,40 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         var proposal = Assert.Single(await shop.ReadProposalsAsync(list => list.Count > 0, "?state=open"));
 
         Assert.Equal((5, (int)Math.Ceiling(forecast.OrderUpTo - 21)), (proposal.Stock, proposal.Quantity));
+    }
+
+    [Fact]
+    public async Task Past_forecasts_keep_their_accuracy_and_waiting_ones_are_compared()
+    {
+        // Of each kind, one period had a stock-out. The four weeks and the last week up to 20 November are waiting.
+        const string Records = """
+            insert into forecast_records values
+                ('tea', '2026-10-01', 'mean', 90, 60, 85, 95, 70, 110, 80, false),
+                ('tea', '2026-10-02', 'mean', 90, 60, 85, 95, 70, 110, 7, true),
+                ('tea', '2026-10-23', 'mean', 42, 99, 30, 50, 20, 60, null, null);
+            insert into forecast_weeks values ('2026-10-30', 'tea', '{10, 20, 30}', 14, '{20, null}', '2026-11-20');
+            insert into backtest_records values
+                ('2026-06-01', 'tea', 30, 1, 'mean', 10, 15, 5, 25, 1, 30, 20),
+                ('2026-06-01', 'tea', 30, 3, 'mean', 45, 15, 40, 50, 30, 60, 30);
+            insert into backtest_progress values (true, '2026-11-20', 56, 1, 0, '{}');
+            """;
+        await using var shop = await RunningForecasting.StartAsync(backends, async database =>
+        {
+            await StoreAsync(database, Stored);
+            OldDatabase.MigrateTo("072", "forecasting", typeof(ForecastingOptions).Assembly, database);
+            await using var connection = new NpgsqlConnection(database);
+            await connection.ExecuteAsync(Records);
+        });
+
+        await shop.ForecastAllAsync();
+
+        Assert.Equal([("2026-10-23", 42, 84, 84, 0, 0), ("2026-10-01", 90, 60, 80, 0, 1)], await ReadAsync("day"));
+        Assert.Equal([("1", 10, 14, 20, null, null), ("3", 30, 14, 21, null, null)], await ReadAsync("horizon"));
+        Assert.Equal([("1", 10, 15, 20, 1, 1), ("3", 45, 15, 30, 0, 1)], await ReadAsync("month"));
+
+        async Task<IEnumerable<(string, double, double, long, double?, double?)>> ReadAsync(string by) =>
+            from row in await shop.ReadAsync<Accuracy[]>($"/v1/accuracy?by={by}")
+            select (row.Group, row.Expected, row.PlainMeanExpected, row.Sold, row.Within80, row.Within95);
     }
 
     private static async Task StoreAsync(string connectionString, string rows)

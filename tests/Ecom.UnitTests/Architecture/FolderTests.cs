@@ -35,8 +35,8 @@ public sealed class FolderTests
         ["Forecasting"] =
         [
             "Api", "Sheets", "Runs", "Launches", "Bundles", "Sales", "Returns", "Events", "Suppliers", "Prices",
-            "Forecasts", "Histories", "Seasons", "Variants", "Demand", "Backtests", "Refresh", "Outlooks", "PricePlans",
-            "Purchasing", "Reorders", "BuyingPlans", "Pricing", "PriceTests", "Markdowns", "PlanFiles",
+            "Forecasts", "Histories", "Seasons", "Variants", "Demand", "Evaluation", "Refresh", "Outlooks",
+            "PricePlans", "Purchasing", "Reorders", "BuyingPlans", "Pricing", "PriceTests", "Markdowns", "PlanFiles",
         ],
         ["FeatureStore"] = ["Events", "Features", "Customers", "Recovery", "TrainingSets"],
         ["Training"] = ["Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring"],

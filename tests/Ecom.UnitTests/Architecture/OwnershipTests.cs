@@ -101,13 +101,17 @@ public sealed partial class OwnershipTests
         }
     }
 
-    internal static IEnumerable<string> Tables(string folder) =>
-        Repository.FilesBelow(Path.Combine(folder, "Migrations"), "*.sql")
-            .SelectMany(file => CreatedTable().Matches(
-                SqlComment().Replace(File.ReadAllText(Path.Combine(folder, "Migrations", file)), "")))
+    internal static IEnumerable<string> Tables(string folder)
+    {
+        var sql = string.Join('\n', Repository.FilesBelow(Path.Combine(folder, "Migrations"), "*.sql")
+            .Order(StringComparer.Ordinal)
+            .Select(file => SqlComment().Replace(File.ReadAllText(Path.Combine(folder, "Migrations", file)), "")));
+        return CreatedTable().Matches(sql)
             .Where(match => !match.Value.Contains("partition of", StringComparison.OrdinalIgnoreCase))
+            .Where(match => !Regex.IsMatch(sql[match.Index..], $@"drop table (\w+, )*{match.Groups[1].Value}[,;]"))
             .Select(match => match.Groups[1].Value)
             .Distinct();
+    }
 
     private static bool Names(string[] owned, string table, string schema)
     {

@@ -1,20 +1,16 @@
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Forecasts;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Shops;
 using Microsoft.AspNetCore.Http.HttpResults;
 
-namespace Ecom.Forecasting.Backtests;
+namespace Ecom.Forecasting.Evaluation;
 
 /// <summary>Endpoints for the accuracy of past forecasts.</summary>
 internal static class AccuracyEndpoints
 {
     private const int MaxPageSize = 500;
-    private const int MaxDays = 400;
-
-    private static readonly string[] _groups = [.. ForecastRecordStore.Groups, Accuracy.ByWeek, Accuracy.ByMonth];
+    private const int MaxDays = AccuracyStore.RetentionDays;
 
     public static void MapAccuracy(this IEndpointRouteBuilder app)
     {
@@ -23,7 +19,8 @@ internal static class AccuracyEndpoints
             .WithSummary("Compares recent four-week forecasts with actual sales.")
             .WithDescription("`days` is the number of past days to cover (default 90). `by` groups the results by "
                 + "shop, category, method, product, day, horizon or month. The error of an eight-week mean is included "
-                + "as a baseline. With `by=day`, each group is the day on which the forecasts were made. With "
+                + "as a baseline. All products count, but not their days without stock. A product that sold without a "
+                + "forecast has the method `none`. With `by=day`, each group is the day of the forecasts. With "
                 + "`by=horizon`, single weeks are compared without intervals, and group 1 is the first week ahead. If "
                 + "the forecast horizon is shorter than 28 days, only these weekly results are stored. With "
                 + "`by=month`, group 1 is the first 30 days ahead, and all days of the backtest count.")
@@ -38,17 +35,13 @@ internal static class AccuracyEndpoints
     }
 
     private static async Task<Results<Ok<IReadOnlyList<AccuracyDrop>>, ValidationProblem>> GetAccuracyFalls(
-        AccuracyDropStore falls, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50) =>
+        AccuracyStore store, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50) =>
         paging.Offset < 0 || limit is < 1 or > MaxPageSize
             ? Invalid.Field("query", $"limit 1 to {MaxPageSize}, skip at least 0.")
-            : TypedResults.Ok(paging.Page(await falls.ReadAsync(paging.Offset, limit, cancellation), limit));
+            : TypedResults.Ok(paging.Page(await store.ReadDropsAsync(paging.Offset, limit, cancellation), limit));
 
     private static async Task<Results<Ok<IReadOnlyList<Accuracy>>, ValidationProblem>> GetAccuracy(
-        ForecastRecordStore records,
-        ForecastWeekStore weeks,
-        BacktestStore backtests,
-        Shop shop,
-        TimeProvider clock,
+        AccuracyStore store,
         [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string by = "shop",
@@ -56,11 +49,12 @@ internal static class AccuracyEndpoints
         int days = 90,
         int limit = 50)
     {
-        if (!_groups.Contains(by) || days is < 1 or > MaxDays || paging.Offset < 0 || limit is < 1 or > MaxPageSize)
+        var groups = AccuracyStore.Groupings.Keys;
+        if (!groups.Contains(by) || days is < 1 or > MaxDays || paging.Offset < 0 || limit is < 1 or > MaxPageSize)
         {
             return Invalid.Field(
                 "query",
-                $"by {string.Join(", ", _groups)}; days 1 to {MaxDays}; "
+                $"by {string.Join(", ", groups)}; days 1 to {MaxDays}; "
                     + $"limit 1 to {MaxPageSize}, skip at least 0.");
         }
 
@@ -69,17 +63,17 @@ internal static class AccuracyEndpoints
             return Invalid.Field("source", "live or backtest. Months ahead exist only in the backtest.");
         }
 
-        var from = shop.GetDay(clock.GetUtcNow()).AddDays(-days);
-        source ??= by != Accuracy.ByMonth && await ReadLiveAsync(0, 1) is not [] ? Accuracy.Live : Accuracy.Backtest;
-        return TypedResults.Ok(await paging.PageAsync(
-            await ReadAsync(paging.Offset, limit), limit, async () => (await ReadAsync(0, int.MaxValue)).Count));
+        var rows = await ReadAsync(paging.Offset, limit);
+        if (source is null && rows is [] && await ReadAsync(0, 1) is [])
+        {
+            source = Accuracy.Backtest;
+            rows = await ReadAsync(paging.Offset, limit);
+        }
 
-        Task<IReadOnlyList<Accuracy>> ReadAsync(int skip, int count) => source == Accuracy.Live
-            ? ReadLiveAsync(skip, count)
-            : backtests.ReadAsync(by, days, skip, count, cancellation);
+        return TypedResults.Ok(
+            await paging.PageAsync(rows, limit, async () => (await ReadAsync(0, int.MaxValue)).Count));
 
-        Task<IReadOnlyList<Accuracy>> ReadLiveAsync(int skip, int count) => by == Accuracy.ByWeek
-            ? weeks.ReadAsync(from, skip, count, cancellation)
-            : records.ReadAsync(by, from, skip, count, cancellation);
+        Task<IReadOnlyList<Accuracy>> ReadAsync(int skip, int count) =>
+            store.ReadAsync(source ?? Accuracy.Live, by, days, skip, count, cancellation);
     }
 }

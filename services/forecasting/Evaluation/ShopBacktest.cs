@@ -2,14 +2,14 @@ using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Histories;
 using Microsoft.Extensions.Options;
 
-namespace Ecom.Forecasting.Backtests;
+namespace Ecom.Forecasting.Evaluation;
 
 /// <summary>
 /// Measures accuracy by learning and forecasting a sample of products at past origins, as a run would have done then.
 /// It is part of the forecast job, which tests one origin whenever it has nothing else to do.
 /// </summary>
 internal sealed class ShopBacktest(
-    BacktestStore store,
+    AccuracyStore store,
     DemandReader demand,
     DemandForecaster single,
     AssortmentForecaster forecaster,
@@ -35,11 +35,11 @@ internal sealed class ShopBacktest(
         _completeRun = runId;
         if (runId != _checkedRun)
         {
-            await store.StartIfDueAsync(lastDay, _daysBack, cancellation);
+            await store.StartBacktestIfDueAsync(lastDay, _daysBack, cancellation);
             _checkedRun = runId;
         }
 
-        if (await store.FindNextAsync(cancellation) is (var origin, > 0 and var knownDays))
+        if (await store.FindNextOriginAsync(cancellation) is (var origin, > 0 and var knownDays))
         {
             await TestAsync(origin, knownDays, cancellation);
             _completeRun = 0;
@@ -47,11 +47,12 @@ internal sealed class ShopBacktest(
     }
 
     /// <summary>
-    /// Returns the product at the origin's list price. Plans, corrections and fixed methods are removed, because they
-    /// may have been chosen after seeing later sales.
+    /// Returns the product at the origin's list price. Plans, corrections, fixed methods and a later end of sale are
+    /// removed, because they may have been chosen after seeing later sales.
     /// </summary>
     public static ProductHistory WithoutHindsight(ProductHistory product, DateOnly origin) => product with
     {
+        Sales = product.Sales.LastDay > origin ? product.Sales with { LastDay = null } : product.Sales,
         Prices = product.Prices with
         {
             Price = product.Prices.Price > 0 ? product.Prices.GetPeriod(origin).List : product.Prices.Price,
@@ -66,7 +67,7 @@ internal sealed class ShopBacktest(
     {
         var shop = await demand.ReadShopAsync(origin, cancellation) with { PlannedGrowth = null };
         var sample = await store.ReadSampleAsync(origin, options.Value.BacktestProducts, cancellation);
-        var read = await demand.ReadPastAsync(sample, origin, shop, cancellation);
+        var read = await demand.ReadPastAsync(sample.Products, origin, shop, cancellation);
         ProductHistory[] products =
             [.. read.Where(one => one.Series.Days.Length > 0).Select(one => WithoutHindsight(one, origin))];
         var known = await SharedModels.LearnAsync(
@@ -76,7 +77,9 @@ internal sealed class ShopBacktest(
             AssortmentForecaster.Divide(products).ToArray(),
             group => forecaster.Forecast(group, shop, known, origin, then),
             cancellation);
-        var records = forecasts.SelectMany(group => group).SelectMany(one => BacktestRecord.From(one, knownDays));
-        await store.SaveAsync(origin, knownDays == _daysBack[0], records, cancellation);
+        var records = forecasts.SelectMany(group => group)
+            .SelectMany(one => AccuracyRecord.FromBacktest(one, knownDays));
+        await store.SaveBacktestAsync(
+            origin, origin.AddDays(knownDays), knownDays == _daysBack[0], sample, records, cancellation);
     }
 }
