@@ -13,6 +13,7 @@ internal static class Replenishment
     {
         services.AddSingleton<StockStore>();
         services.AddSingleton<SupplyStore>();
+        services.AddSingleton<RestockingStore>();
         services.AddSingleton<SupplierStore>();
         services.AddSingleton<PurchaseReader>();
         services.AddSingleton<PurchaseStore>();
@@ -36,6 +37,7 @@ internal static class Replenishment
     public static void MapReplenishment(this IEndpointRouteBuilder app)
     {
         app.MapReorders();
+        app.MapRestocking();
         app.MapPurchaseOrders();
         app.MapPurchases();
         app.MapBuyingPlan();

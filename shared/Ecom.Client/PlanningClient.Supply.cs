@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Ecom.Client;
 
 // Suppliers, orders and stock.
@@ -29,6 +31,17 @@ public sealed partial class PlanningClient
         string productId, ProductSupply supply, CancellationToken cancellation = default) =>
         _requests.SendAsync<ProductSupply>(HttpMethod.Put, Path(productId, "supply"), supply, cancellation);
 
+    /// <summary>Stops or resumes the reorder proposals of products and groups. Their supply terms stay.</summary>
+    /// <param name="ids">Up to 2,000 ids of products or groups. A group's choice replaces its variants' own.</param>
+    /// <param name="restocked">Whether the shop buys them again.</param>
+    /// <param name="cancellation">Cancels the request.</param>
+    public Task SetRestockedAsync(IEnumerable<string> ids, bool restocked, CancellationToken cancellation = default) =>
+        _requests.SendAsync<JsonElement>(HttpMethod.Post, "v1/restocking", new { ids, restocked }, cancellation);
+
+    /// <summary>Lists the products and groups that are marked as not restocked, newest first.</summary>
+    public IAsyncEnumerable<NotRestocked> GetNotRestockedAsync(CancellationToken cancellation = default) =>
+        ReadPagesAsync<NotRestocked>("v1/restocking", [], cancellation);
+
     /// <summary>Lists purchase orders, newest first.</summary>
     /// <param name="state">placed, partly_received, received or cancelled; null for all.</param>
     /// <param name="supplier">The supplier to filter by; null for all.</param>
@@ -59,7 +72,7 @@ public sealed partial class PlanningClient
         _requests.SendAsync<ProjectedStock>(HttpMethod.Get, Path(productId, "stock-projection"), null, cancellation);
 
     /// <summary>Lists each product's stock compared with its expected sales, worst first.</summary>
-    /// <param name="state">out_of_stock, low, overstock, unsold or healthy; null for all.</param>
+    /// <param name="state">out_of_stock, low, overstock, unsold, healthy or not_restocked; null for all.</param>
     /// <param name="supplier">The supplier to filter by; null for all.</param>
     /// <param name="cancellation">Cancels the request.</param>
     public IAsyncEnumerable<StockHealth> GetStockHealthAsync(

@@ -19,10 +19,28 @@ public sealed record ReorderProposal(
     int UnderWay,
     string State)
 {
+    /// <summary>The id of the product's group, such as its style, or null if it has none.</summary>
+    public string? Group { get; init; }
+
+    /// <summary>The name of that group.</summary>
+    public string? GroupName { get; init; }
+
+    /// <summary>The product's options in its group, such as "Black / XL", or null if it has none.</summary>
+    public string? Variant { get; init; }
+
+    /// <summary>The units sold in the last 56 days including today, before returns.</summary>
+    public int Sold56Days { get; init; }
+
+    /// <summary>The units sold in the last 365 days including today, before returns.</summary>
+    public int Sold365Days { get; init; }
+
     /// <summary>The units owed to customers.</summary>
     public int BackOrders { get; init; }
 
-    /// <summary>The first day on which demand finds no stock without a new order; null if not within a year.</summary>
+    /// <summary>
+    /// The first day on which demand finds no stock without a new order; null if not within a year. Without stock, it
+    /// is today or null.
+    /// </summary>
     public DateOnly? RunsOutOn { get; init; }
 
     /// <summary>The last day on which an order arrives before the stock runs out. It can be in the past.</summary>

@@ -151,7 +151,7 @@ public sealed record ProductSupply
 /// <param name="ProductId">The product.</param>
 /// <param name="Name">The product name.</param>
 /// <param name="Supplier">The supplier; null if unknown.</param>
-/// <param name="State">out_of_stock, low, overstock, unsold or healthy.</param>
+/// <param name="State">out_of_stock, low, overstock, unsold, healthy or not_restocked.</param>
 /// <param name="Stock">Units on hand.</param>
 /// <param name="UnderWay">The units on order that have not arrived.</param>
 /// <param name="ExpectedPerDay">The expected units sold per day.</param>
@@ -171,10 +171,16 @@ public sealed record StockHealth(
     /// <summary>The daily demand less the units of it that come back and can be sold again.</summary>
     public double NetPerDay { get; init; }
 
+    /// <summary>The units of the product's open reorder proposal, or null if it has none.</summary>
+    public int? ProposedQuantity { get; init; }
+
     /// <summary>The units owed to customers.</summary>
     public int BackOrders { get; init; }
 
-    /// <summary>The first day on which demand finds no stock without a new order; null if not within a year.</summary>
+    /// <summary>
+    /// The first day on which demand finds no stock without a new order; null if not within a year. Without stock, it
+    /// is today or null.
+    /// </summary>
     public DateOnly? RunsOutOn { get; init; }
 
     /// <summary>The last day on which an order arrives before the stock runs out. It can be in the past.</summary>
@@ -206,6 +212,14 @@ public sealed record StockHealth(
     /// <summary>The revenue at risk without tax, in minor units.</summary>
     public long? NetRevenueAtRisk { get; init; }
 }
+
+/// <summary>A product, or a group with its variants, that the shop does not buy again.</summary>
+/// <param name="Id">The id of the product or group.</param>
+/// <param name="Name">Its name; null if it is not in the catalogue.</param>
+/// <param name="Variants">The number of a group's variants that this choice covers, or 0 for a product.</param>
+/// <param name="UpdatedAt">When the choice was made.</param>
+/// <param name="UpdatedBy">The person or API key that made it.</param>
+public sealed record NotRestocked(string Id, string? Name, int Variants, DateTimeOffset UpdatedAt, string UpdatedBy);
 
 /// <summary>Days on which a supplier neither takes orders nor works on them.</summary>
 /// <param name="FirstDay">The first closed day.</param>

@@ -55,6 +55,11 @@ internal static class PlanCommand
                 productId;supplier;leadTimeDays;packSize;unitCost
                 85123A;Lamps Ltd;12;6;4,80
                 """),
+            Subcommand("restocking", "productId (of a product or a group) and restocked (yes or no)",
+                """
+                productId,restocked
+                85123A,no
+                """),
             Subcommand("suppliers",
                 "supplier; optionally name, leadTimeDays, leadTimeDeviation, minimumQuantity, packSize, address, "
                 + "currency, minimumOrderValue, orderDays, closedPeriods and orderCost, "

@@ -14,7 +14,7 @@ internal static class ProjectionSummary
 
         yield return stock.RunsOutOn switch
         {
-            null => $"No {(stock.BackOrders > 0 ? "further " : "")}shortage is expected within a year.",
+            null => stock.Stock == 0 ? "None are in stock." : "No shortage is expected within a year.",
             _ when stock.CanOrder => $"Without a new order, stock is short from {Format.Day(stock.RunsOutOn)}.",
             var day => $"Stock is short from {Format.Day(day)}, and the product is not reordered for further sales.",
         };

@@ -26,7 +26,11 @@ internal sealed class BuyingPlanner(
         {
             foreach (var (product, orders) in batch.Zip(batch.AsParallel().AsOrdered().Select(future.Get).ToArray()))
             {
-                GetRow(product.ProductId, product.Supply?.Supplier)?.AddFuture(product, orders);
+                if (product.IsRestocked)
+                {
+                    GetRow(product.ProductId, product.Supply?.Supplier)?.AddFuture(product, orders);
+                }
+
                 late.AddRange(product.Deliveries.Where(one => one.Late).Select(one => one.OrderId));
             }
         }

@@ -3,6 +3,7 @@ using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
+using Ecom.Forecasting.Reorders;
 using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Sheets;
@@ -60,6 +61,13 @@ internal static class PlanFileEndpoints
                 $"The columns are productId and optionally {string.Join(", ", SupplyFile.Optional)}. "
                     + "Terms without a column are left unchanged.")
             .WithCsvBody("productId,leadTimeDays,packSize\nmug,7,12");
+        Map(
+                "restocking",
+                PutRestocking,
+                nameof(PutRestocking),
+                "Imports from a CSV or Excel file whether products and groups are restocked.",
+                "The columns are productId, which can also be the id of a group, and restocked, which is yes or no.")
+            .WithCsvBody("productId,restocked\nmug,no");
         Map(
                 "suppliers",
                 PutSuppliers,
@@ -155,6 +163,20 @@ internal static class PlanFileEndpoints
         await new SupplyFile(file, supplies, suppliers, sales, shop).SaveAsync(
             user.Identity?.Name ?? "unknown", now, cancellation);
         return await RespondAsync(file, runs, cancellation);
+    }
+
+    private static async Task<Ok<FileResponse>> PutRestocking(
+        HttpRequest request,
+        RestockingStore restocking,
+        ReorderStore reorders,
+        ClaimsPrincipal user,
+        TimeProvider clock,
+        CancellationToken cancellation)
+    {
+        var file = await PlanFile.ReadAsync(request, ["productId", "restocked"], [], cancellation);
+        await new RestockingFile(file, restocking).SaveAsync(user.Identity?.Name ?? "unknown", cancellation);
+        await reorders.ReviseAsync(clock.GetUtcNow(), cancellation);
+        return TypedResults.Ok(file.ToResponse());
     }
 
     private static async Task<Ok<FileResponse>> PutSuppliers(

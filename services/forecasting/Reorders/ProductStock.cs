@@ -14,6 +14,9 @@ internal sealed record ProductStock
 
     public const int SameWeekdayLastYear = 364;
 
+    /// <summary>No order is proposed more days than this before its last day, unless the terms ask for it.</summary>
+    public const int MaxDaysEarly = 60;
+
     public required string ProductId { get; init; }
 
     /// <summary>The list price divided by the net price.</summary>
@@ -40,6 +43,9 @@ internal sealed record ProductStock
 
     /// <summary>Whether the product is or will be on sale, and is not a bundle.</summary>
     public bool IsStocked { get; init; }
+
+    /// <summary>False if a person has decided not to buy it again.</summary>
+    public bool IsRestocked { get; init; } = true;
 
     /// <summary>Whether its one-time purchase was made.</summary>
     public bool IsBought { get; init; }
@@ -84,7 +90,7 @@ internal sealed record ProductStock
         var policy = new OrderTerms(options, Supply, null) { EconomicDays = Outlook?.EconomicDays }
             .GetPolicy(Today.AddDays(-1), leadTimeDays);
         var lastArrival = Calendar.GetArrival(DemandOutlook.YearDays, policy.LeadTime);
-        var days = lastArrival + policy.LeadTime + policy.ReviewPeriod + policy.CoverPeriods;
+        var days = lastArrival + policy.LeadTime + policy.ReviewPeriod + policy.CoverPeriods + MaxDaysEarly;
         return this with
         {
             Projection = new StockProjection(GetDemand(days), policy)
@@ -98,7 +104,10 @@ internal sealed record ProductStock
                 MinQuantity = Supply?.MinimumQuantity ?? 0,
                 FixedQuantity = Supply?.OrderQuantity,
                 SaleDays = new[] { SoldUntil, Supply?.LastDay }.Min()?.DayNumber - Today.DayNumber + 1,
-                CanOrder = IsStocked && !IsBought && !IsCleared,
+                CanOrder = IsStocked && IsRestocked && !IsBought && !IsCleared,
+                MaxDaysEarly = Supply is null or { ServiceLevel: null, Policy: null or "order_up_to" }
+                    ? MaxDaysEarly + (int)(2 * policy.LeadTimeDeviation)
+                    : null,
             },
         };
     }

@@ -75,7 +75,7 @@ internal sealed class ProductStockReader(
                        select from purchase_orders
                        where product_id = supply.product_id and cancelled_at is null and placed_at >= last_day_since)
                        as is_bought,
-                   {PricePlanStore.IsCleared} as is_cleared
+                   {PricePlanStore.IsCleared} as is_cleared, {RestockingStore.IsRestocked} as is_restocked
             from unnest(@productIds) as wanted (product_id)
             left join products using (product_id)
             left join forecasts using (product_id)

@@ -2,13 +2,14 @@ using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Purchasing;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
+using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Forecasting.Reorders;
 
 /// <summary>Lists reorder proposals and stores the decisions on them.</summary>
-internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore purchases, TimeProvider clock)
+internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore purchases, Shop shop, TimeProvider clock)
 {
     /// <summary>An SQL expression on an open proposal. It is null without a price.</summary>
     public const string RevenueAtRisk =
@@ -30,7 +31,9 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
                    coalesce(received_quantity, 0) as received_quantity,
                    case when order_id is not null then {PurchaseOrderStore.State} end as order_state,
                    coalesce(projected.back_orders, 0) as back_orders, runs_out_on, order_by, units_lost, bridges_until,
-                   expected_demand, expected_returns, order_on, revised_on,
+                   expected_demand, expected_returns, order_on, revised_on, withdrawn_because,
+                   group_id as "group", coalesce(group_name, group_id) as group_name,
+                   (select string_agg(value, ' / ' order by key) from jsonb_each_text(options)) as variant,
                    case when state = 'open' then {RevenueAtRisk} end as revenue_at_risk,
                    case when state = 'open' then {NetRevenueAtRisk} end as net_revenue_at_risk
             from reorder_proposals
@@ -75,8 +78,9 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
 
     /// <summary>Returns a page of proposals, by default newest first.</summary>
     public async Task<IReadOnlyList<ReorderProposal>> ReadAsync(
-        StockFilter filter, int skip, int count, CancellationToken cancellation) =>
-        (await database.QueryAsync<ReorderProposal>(
+        StockFilter filter, int skip, int count, CancellationToken cancellation)
+    {
+        var page = await database.QueryAsync<ReorderProposal>(
             $"""
             with {Proposals}
             select * from proposals where {StockFilter.Matches}
@@ -84,16 +88,20 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
             offset @skip limit @count
             """,
             new { filter.State, filter.Supplier, filter.Search, skip, count },
-            cancellation)).ConvertAll(Explain);
+            cancellation);
+        return await ExplainAsync(page, cancellation);
+    }
 
     public Task<long> CountAsync(StockFilter filter, CancellationToken cancellation) =>
         database.ExecuteScalarAsync<long>(
             $"with {Proposals} select count(*) from proposals where {StockFilter.Matches}", filter, cancellation);
 
     /// <returns>Null if the proposal does not exist.</returns>
-    public async Task<ReorderProposal?> FindAsync(Guid proposalId, CancellationToken cancellation) =>
-        (await database.QueryAsync<ReorderProposal>(Read, new { ids = new[] { proposalId } }, cancellation))
-            .Select(Explain).SingleOrDefault();
+    public async Task<ReorderProposal?> FindAsync(Guid proposalId, CancellationToken cancellation)
+    {
+        var found = await database.QueryAsync<ReorderProposal>(Read, new { ids = new[] { proposalId } }, cancellation);
+        return (await ExplainAsync(found, cancellation)).SingleOrDefault();
+    }
 
     /// <summary>Accepts an open proposal. Accepting it again changes its quantity or expected day.</summary>
     /// <returns>The current proposal, or null if it does not exist.</returns>
@@ -119,7 +127,7 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
         var before = await connection.QueryAsync<ReorderProposal>(Read, key, cancellation);
         if (before.Count(proposal => proposal.State == "open") < orders.Count)
         {
-            return (false, before.ConvertAll(Explain));
+            return (false, before);
         }
 
         foreach (var order in orders)
@@ -130,7 +138,8 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
         await purchases.GroupLinesAsync(connection, key.ids, sent.DeliveryAddress, sent.Note, cancellation);
         var after = await connection.QueryAsync<ReorderProposal>(Read, key, cancellation);
         await transaction.CommitAsync(cancellation);
-        return (true, after.ConvertAll(Explain));
+        await connection.CloseAsync();
+        return (true, await ExplainAsync(after, cancellation));
     }
 
     /// <summary>Dismisses an open proposal. Dismissing it again changes nothing.</summary>
@@ -149,7 +158,27 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
         return await FindAsync(proposalId, cancellation);
     }
 
-    private static ReorderProposal Explain(ReorderProposal row) => row with { Reason = ReorderReason.Describe(row) };
+    // Adds the reasons and the past sales.
+    private async Task<List<ReorderProposal>> ExplainAsync(List<ReorderProposal> rows, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select product_id, coalesce(sum(units) filter (where day > @today::date - 56), 0), sum(units)
+            from demand_lines as line
+            where product_id = any(@ids) and day > @today::date - 365
+              and not exists (select from cancelled_orders where order_id = line.order_id)
+            group by product_id
+            """;
+
+        var wanted = new { ids = rows.Select(row => row.ProductId).ToArray(), today = shop.GetDay(clock.GetUtcNow()) };
+        var sales = (await database.QueryAsync<(string Id, long Weeks, long Year)>(Sql, wanted, cancellation))
+            .ToDictionary(sold => sold.Id);
+        return rows.ConvertAll(row => row with
+        {
+            Reason = ReorderReason.Describe(row),
+            Sold56Days = int.CreateSaturating(sales.GetValueOrDefault(row.ProductId).Weeks),
+            Sold365Days = int.CreateSaturating(sales.GetValueOrDefault(row.ProductId).Year),
+        });
+    }
 
     private object GetArguments(AcceptedProposal order, string by) => new
     {

@@ -95,13 +95,20 @@ internal static class ProposalWriter
         CancellationToken cancellation)
     {
         const string Sql = """
-            update reorder_proposals
-            set state = 'no_longer_due', decided_at = @now, withdrawn_stock = known.stock,
-                withdrawn_under_way = known.under_way, withdrawn_due_at = due_at, withdrawn_on_sale = is_stocked
-            from jsonb_to_recordset(@rows::jsonb)
-                as known (id text, stock int, under_way int, due_at int, is_stocked boolean)
-            where product_id = any(@productIds) and product_id = known.id and state = 'open'
-            returning reorder_proposals.*
+            with withdrawn as (
+                update reorder_proposals
+                set state = 'no_longer_due', decided_at = @now, withdrawn_stock = known.stock,
+                    withdrawn_under_way = known.under_way, withdrawn_due_at = due_at, withdrawn_on_sale = is_stocked
+                from jsonb_to_recordset(@rows::jsonb)
+                    as known (id text, stock int, under_way int, due_at int, is_stocked boolean, cause text)
+                where product_id = any(@productIds) and product_id = known.id and state = 'open'
+                returning reorder_proposals.*, cause
+            ), explained as (
+                insert into proposal_projections (proposal_id, back_orders, units_lost, withdrawn_because)
+                select proposal_id, 0, 0, cause from withdrawn
+                on conflict (proposal_id) do update set withdrawn_because = excluded.withdrawn_because
+            )
+            select * from withdrawn
             """;
 
         var rows = JsonRows.Serialize(
@@ -113,6 +120,12 @@ internal static class ProposalWriter
                 review?.Product.Stock,
                 UnderWay = review?.Product.OnOrder,
                 review?.Product.IsStocked,
+                Cause = review switch
+                {
+                    { Product.IsRestocked: false } => "not_restocked",
+                    { Order.CanWait: true } => "can_wait",
+                    _ => null,
+                },
                 DueAt = review is { Order.Levels.OrderUpTo: > 0 } or { YearDemand: >= StockPath.MinUnits }
                     ? ReorderReason.DueAt(review.Order.Levels.ReorderPoint, review.Order.Levels.OrderUpTo)
                     : (int?)null,

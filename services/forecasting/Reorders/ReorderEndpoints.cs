@@ -15,7 +15,7 @@ namespace Ecom.Forecasting.Reorders;
 /// <summary>Endpoints to list, accept and dismiss reorder proposals.</summary>
 internal static class ReorderEndpoints
 {
-    private const int MaxAccepted = 500;
+    private const int MaxAccepted = 1_000;
 
     private static readonly string[] _states = ["open", "accepted", "dismissed", "no_longer_due"];
 
@@ -188,7 +188,7 @@ internal static class ReorderEndpoints
     private static ProblemHttpResult Reject(ReorderProposal proposal) => proposal.State == "no_longer_due"
         ? TypedResults.Problem(
             title: "Withdrawn",
-            detail: $"{proposal.Name ?? proposal.ProductId} is no longer due: stock or forecast has changed.",
+            detail: $"{proposal.Name ?? proposal.ProductId} is no longer due: {ReorderReason.Withdrawn(proposal)}",
             statusCode: StatusCodes.Status409Conflict)
         : TypedResults.Problem(
             title: "Already decided",

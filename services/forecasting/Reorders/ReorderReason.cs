@@ -11,7 +11,7 @@ internal static class ReorderReason
 
     // A date that ends with a full stop, such as the German "12.01.", also ends its sentence.
     public static string Describe(ReorderProposal proposal) =>
-        (proposal.State == "no_longer_due" ? Withdrawn(proposal) : Due(proposal))
+        (proposal.State == "no_longer_due" ? $"No longer due: {Withdrawn(proposal)}" : Due(proposal))
             .Replace("..", ".", StringComparison.Ordinal);
 
     /// <summary>Returns the highest stock at which an order is due and adds any units.</summary>
@@ -77,11 +77,14 @@ internal static class ReorderReason
         ? $"{Count(proposal.Needed.Value)} would do, but the supplier sells no fewer"
         : null;
 
-    private static string Withdrawn(ReorderProposal proposal) => "No longer due: " + proposal switch
+    /// <summary>Returns why a proposal is no longer due, as the end of a sentence.</summary>
+    public static string Withdrawn(ReorderProposal proposal) => proposal switch
     {
+        { WithdrawnBecause: "not_restocked" } => "it was marked as not restocked.",
         { WithdrawnOnSale: null } => "stock or forecast has changed.",
         { WithdrawnOnSale: false } => "it is no longer sold.",
         { WithdrawnStock: null } => "the stock is no longer known.",
+        { WithdrawnBecause: "can_wait" } => $"an order can wait for over {ProductStock.MaxDaysEarly} days.",
         { WithdrawnDueAt: null } => "it is no longer expected to sell.",
         { WithdrawnDueAt: < 0 } => "the coming weeks need no new stock.",
         { WithdrawnStock: { } stock, WithdrawnUnderWay: var onOrder, WithdrawnDueAt: { } dueAt }

@@ -27,5 +27,10 @@ internal static class ReorderSheet
         ("valueMinorUnits", row => row.Value),
         ("backOrders", row => row.BackOrders),
         ("runsOutOn", row => row.RunsOutOn?.ToString("O", CultureInfo.InvariantCulture)),
-        ("orderBy", row => row.OrderBy?.ToString("O", CultureInfo.InvariantCulture)));
+        ("orderBy", row => row.OrderBy?.ToString("O", CultureInfo.InvariantCulture)),
+        ("group", row => row.Group),
+        ("groupName", row => row.GroupName),
+        ("variant", row => row.Variant),
+        ("sold56Days", row => row.Sold56Days),
+        ("sold365Days", row => row.Sold365Days));
 }

@@ -26,8 +26,9 @@ internal static class StockHealthEndpoints
             .DescribeSelection()
             .WithParameter("sort", StockHealthStore.SortFields.Description)
             .WithSummary("Compares each product's stock with its expected sales, worst first.")
-            .WithDescription("`state` is out_of_stock, low, overstock, unsold or healthy; omit it to list all "
-                + "products. Overstock means stock for more than 90 days. `format=csv` returns a CSV file.")
+            .WithDescription("`state` is out_of_stock, low, overstock, unsold, healthy or not_restocked; omit it to "
+                + "list all products. Overstock means stock for more than 90 days. `format=csv` returns a "
+                + "CSV file.")
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/stock-health/by-state", GetStockHealthByState)
             .WithName(nameof(GetStockHealthByState))
@@ -120,7 +121,8 @@ internal static class StockHealthEndpoints
             ("stockValueMinorUnits", row => row.StockValue),
             ("excessUnits", row => row.ExcessUnits),
             ("excessValueMinorUnits", row => row.ExcessValue),
-            ("revenueAtRiskMinorUnits", row => row.RevenueAtRisk));
+            ("revenueAtRiskMinorUnits", row => row.RevenueAtRisk),
+            ("proposedQuantity", row => row.ProposedQuantity));
     }
 
     private readonly record struct Selection(

@@ -23,7 +23,7 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
                        / nullif(sum(year_revenue) over (), 0) as share_before
             from stock_summaries
         ), classified as (
-            select ranked.*, name, category, supplier, stock, back_orders,
+            select ranked.*, name, category, supplier, stock, back_orders, proposed_quantity,
                    case when share_before < 0.8 then 'A' when share_before < 0.95 then 'B' else 'C' end as abc_class,
                    float8smaller(stock::float8 * unit_value, 9e18)::bigint as stock_value,
                    float8smaller(excess_units::float8 * unit_value, 9e18)::bigint as excess_value,
@@ -35,6 +35,9 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
             from ranked
             join products using (product_id)
             left join supply using (product_id)
+            left join (
+                select product_id, max(quantity) as proposed_quantity from reorder_proposals
+                where state = 'open' group by product_id) as proposed using (product_id)
             left join stock_outs on stock_outs.product_id = products.product_id and back_at is null
             where state is not null and stock is not null
         )
@@ -51,7 +54,8 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
         """;
 
     /// <summary>All states, most urgent first.</summary>
-    public static IReadOnlyList<string> States { get; } = ["out_of_stock", "low", "overstock", "unsold", "healthy"];
+    public static IReadOnlyList<string> States { get; } =
+        ["out_of_stock", "low", "overstock", "unsold", "healthy", "not_restocked"];
 
     public static SortFields<string> SortFields { get; } = new(
         ("name", "lower(name)"),
@@ -90,7 +94,10 @@ internal sealed class StockHealthStore(NpgsqlDataSource database, TimeProvider c
                    least(coalesce(sum(excess_value), 0), 9e18)::bigint as excess_value,
                    least(coalesce(sum(revenue_at_risk), 0), 9e18)::bigint as revenue_at_risk,
                    least(coalesce(sum(net_revenue_at_risk), 0), 9e18)::bigint as net_revenue_at_risk,
-                   count(*) filter (where stock > 0 and stock_value is null) as products_without_cost
+                   count(*) filter (where stock > 0 and stock_value is null) as products_without_cost,
+                   count(proposed_quantity) as proposals,
+                   least(coalesce(sum(net_revenue_at_risk) filter (where proposed_quantity > 0), 0), 9e18)::bigint
+                       as proposals_net_revenue_at_risk
             from classified where {Matches}
             group by state order by array_position(@states, state)
             """,

@@ -22,14 +22,18 @@ internal sealed class StockReview(ProductStock product)
 
     public bool IsDue => product.Stock is not null && Order.Quantity > 0;
 
-    public DateOnly? RunsOutOn => product.ToDate(Path.RunsOutDay);
+    /// <summary>The first day of a shortage. An empty shelf is short today or has no such day.</summary>
+    public DateOnly? RunsOutOn =>
+        Path.RunsOutDay is { } day && (day == 0 || product.Stock != 0) ? product.ToDate(day) : null;
 
-    public DateOnly? OrderBy => product.ToDate(Path.LastOrderDay);
+    /// <summary>The last day to order. It cannot have come for a product that needs no order.</summary>
+    public DateOnly? OrderBy => Path.LastOrderDay is { } day && (day > 0 || IsDue) ? product.ToDate(day) : null;
 
     /// <summary>The stock health, or null if the product is not stocked or its stock is unknown.</summary>
     public string? State => product switch
     {
         { IsStocked: false } or { Stock: null } => null,
+        { IsRestocked: false } => "not_restocked",
         { BackOrders: > 0 } => "out_of_stock",
         _ when YearDemand < StockPath.MinUnits && !IsDue => "unsold",
         { Stock: 0 } when IsShort || (!IsDormant && (product.OnOrder == 0 || GetDemand(1) > 0)) => "out_of_stock",
@@ -77,7 +81,7 @@ internal sealed class StockReview(ProductStock product)
         var supplied = _projection.WithOrder(Order.Quantity).Project(Math.Max(1, end));
         var lasts = supplied.FindShortage(Order.ArrivalDay)
             ?? end + (_projection.SaleDays is null ? (int)Math.Min(ToDays(supplied.Stock[^1]), MaxLastingDays) : 0);
-        var neededBy = RunsOutOn ?? product.ToDate(end - 1);
+        var neededBy = product.ToDate(Path.RunsOutDay ?? end - 1);
         return new ReorderProposal
         {
             ProposalId = proposalId,

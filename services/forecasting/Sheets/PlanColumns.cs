@@ -29,6 +29,7 @@ internal sealed class PlanColumns(string[] required, string[] optional)
             + "|Min quantity|Minimum qty|MOQ units|Mindestmenge|Mindestbestellmenge|Quantité minimum",
         ["packSize"] = "Case pack|Case size|Case qty|Case quantity|Pack|Pack qty|Pack quantity|Units per case"
             + "|Units per pack|Carton qty|Carton size|Order multiple|VPE|Verpackungseinheit|Colisage",
+        ["restocked"] = "Restock|Reorder|Replenish",
         ["serviceLevel"] = "Service level %",
         ["discount"] = "Discount %|% off|Reduction|Rabatt|Rabatt %|Remise|Descuento|Sconto|Korting",
         ["firstDay"] = "Start date|Start|Starts|From|From date|Date from|Valid from|Effective date|Effective from"

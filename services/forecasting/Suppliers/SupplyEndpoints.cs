@@ -54,16 +54,21 @@ internal static class SupplyEndpoints
     private static async Task<Ok<SupplyResponse>> GetSupply(
         string productId,
         SupplyStore supplies,
+        RestockingStore restocking,
         IOptions<ForecastingOptions> options,
         CancellationToken cancellation) =>
         TypedResults.Ok(Describe(
-            productId, await supplies.FindAsync(productId, cancellation), options.Value));
+            productId,
+            await supplies.FindAsync(productId, cancellation),
+            await restocking.IsRestockedAsync(productId, cancellation),
+            options.Value));
 
     private static async Task<Results<Ok<SupplyResponse>, ValidationProblem>> PutSupply(
         string productId,
         SupplyRequest sent,
         SupplyStore supplies,
         SupplierStore suppliers,
+        RestockingStore restocking,
         RunStore runs,
         IOptions<ForecastingOptions> options,
         Shop shop,
@@ -103,11 +108,11 @@ internal static class SupplyEndpoints
 
         await supplies.SaveAsync(supply, cancellation);
         await runs.RequestFreshRunAsync(cancellation);
-        return TypedResults.Ok(Describe(
-            productId, await supplies.FindAsync(productId, cancellation), options.Value));
+        return await GetSupply(productId, supplies, restocking, options, cancellation);
     }
 
-    private static SupplyResponse Describe(string productId, ProductSupply? supply, ForecastingOptions options) => new(
+    private static SupplyResponse Describe(
+        string productId, ProductSupply? supply, bool isRestocked, ForecastingOptions options) => new(
         productId,
         supply?.Supplier,
         supply?.LeadTimeDays ?? options.LeadTimeDays,
@@ -127,7 +132,8 @@ internal static class SupplyEndpoints
         supply?.OrderCost,
         supply?.ArticleNumber,
         supply?.SupplierPrice,
-        supply?.SupplierCurrency);
+        supply?.SupplierCurrency,
+        isRestocked);
 }
 
 /// <summary>A request to set a product's supply terms.</summary>

@@ -15,6 +15,8 @@ internal sealed class ReorderRule(StockProjection product)
     // Nothing is stocked for a product that is not expected to sell within this many days.
     private const int IdleDays = 120;
 
+    private const int YearDays = 365;
+
     private readonly StockPolicyOptions _policy = product.Policy;
     private readonly int _endDay = product.EndDay;
     private readonly double _deviations = NormalDistribution.Quantile(product.Policy.ServiceLevel);
@@ -61,6 +63,11 @@ internal sealed class ReorderRule(StockProjection product)
         var needed = Math.Min(safety + untilEnd, Sum(arrival, end + IdleDays)) < StockPath.MinUnits
             ? RoundUp(-shelf.Net - shelf.Arrivals.Skip(arrival).Sum())
             : GetNeeded(shelf, arrival, end, new StockPolicy(safety, safety + untilNext, safety + untilEnd));
+        if (needed > 0 && !isLast && CanWait(shelf, day, arrival))
+        {
+            return none with { CanWait = true };
+        }
+
         var packs = Math.Ceiling(Math.Max(needed, product.MinQuantity) / product.PackSize);
         return needed <= 0 ? none : none with
         {
@@ -99,6 +106,23 @@ internal sealed class ReorderRule(StockProjection product)
         return product.FixedQuantity is { } lot
             ? lot * Math.Ceiling(Math.Max(bridge, Math.Floor(levels.ReorderPoint - position + Tolerance) + 1) / lot)
             : Math.Max(bridge, RoundUp(levels.OrderUpTo - position));
+    }
+
+    // A slow seller can be below its safety stock and still last for months.
+    private bool CanWait(Shelf shelf, int day, int arrival)
+    {
+        if (product.MaxDaysEarly is not { } early || shelf.Net < -Tolerance)
+        {
+            return false;
+        }
+
+        var (left, lost) = (shelf.Copy(), new double[YearDays]);
+        for (var after = 0; after < Math.Min(lost.Length, _endDay - arrival); after++)
+        {
+            lost[after] = left.Advance(arrival + after);
+        }
+
+        return StockPath.FindShortage(lost, 0) is not { } days || arrival + days >= product.GetArrival(day + early + 1);
     }
 
     private int FindFirstSale(int first, int days) =>

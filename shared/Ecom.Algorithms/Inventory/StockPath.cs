@@ -32,18 +32,20 @@ public sealed record StockPath(
 
     /// <summary>Returns the first day of a shortage, ignoring the trickle of demand outside a season.</summary>
     /// <remarks>A slow seller's demand is no trickle while it reaches half of its later mean.</remarks>
-    public int? FindShortage(int firstDay)
+    public int? FindShortage(int firstDay) => FindShortage(Lost, firstDay);
+
+    internal static int? FindShortage(double[] lost, int firstDay)
     {
-        var remaining = Lost.Skip(firstDay).Sum();
-        for (var day = firstDay; day < Lost.Length && remaining >= MinUnits; day++)
+        var remaining = lost.Skip(firstDay).Sum();
+        for (var day = firstDay; day < lost.Length && remaining >= MinUnits; day++)
         {
-            var min = Math.Min(MinUnits, remaining / (Lost.Length - day) * ShortageDays / 2);
-            if (Lost[day] > ReorderRule.Tolerance && Lost.Skip(day).Take(ShortageDays).Sum() >= min)
+            var min = Math.Min(MinUnits, remaining / (lost.Length - day) * ShortageDays / 2);
+            if (lost[day] > ReorderRule.Tolerance && lost.Skip(day).Take(ShortageDays).Sum() >= min)
             {
                 return day;
             }
 
-            remaining -= Lost[day];
+            remaining -= lost[day];
         }
 
         return null;

@@ -38,8 +38,11 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
     /// <summary>The remaining days of sale including today, or null if the sale does not end.</summary>
     public int? SaleDays { get; init; }
 
-    /// <summary>Whether further orders are allowed. It is false once a one-time purchase was made.</summary>
+    /// <summary>Whether further orders are allowed. It is false, for example, after a one-time purchase.</summary>
     public bool CanOrder { get; init; } = true;
+
+    /// <summary>The most days by which an order may precede the last day to order, or null for no limit.</summary>
+    public int? MaxDaysEarly { get; init; }
 
     /// <summary>The first day without demand, because the sale or the outlook has ended.</summary>
     public int EndDay =>
@@ -122,6 +125,9 @@ public sealed record PlannedOrder(int Day, int ArrivalDay, StockPolicy Levels)
 
     /// <summary>Whether the order has to last until the end of sale.</summary>
     public bool IsLast { get; init; }
+
+    /// <summary>Whether it is not due only because the last day to order is far away.</summary>
+    public bool CanWait { get; init; }
 
     /// <summary>The demand from the review until the delivery after this one, or until the end of sale.</summary>
     public double Demand { get; init; }

@@ -45,7 +45,8 @@ public sealed record GroupResponse(string Group, string Name, IReadOnlyList<Grou
     private static long? SumStock(IReadOnlyList<GroupVariant> variants) =>
         variants.All(one => one.Stock is null) ? null : variants.Sum(one => (long?)one.Stock);
 
-    private static double GetRank(string value) => double.TryParse(value, CultureInfo.InvariantCulture, out var size)
+    /// <summary>Returns the number by which a size is sorted, or -1 for another value, such as a colour.</summary>
+    public static double GetRank(string value) => double.TryParse(value, CultureInfo.InvariantCulture, out var size)
         ? size
         : Array.IndexOf(_sizes, value.ToUpperInvariant());
 }

@@ -2,11 +2,13 @@ namespace Ecom.Api.Forecasting;
 
 /// <summary>A product's expected stock from today.</summary>
 /// <param name="ProductId">The product.</param>
-/// <param name="State">The stock health: out_of_stock, low, overstock, unsold or healthy.</param>
+/// <param name="State">The stock health: out_of_stock, low, overstock, unsold, healthy or not_restocked.</param>
 /// <param name="Stock">The units on hand.</param>
 /// <param name="BackOrders">The units owed to customers.</param>
 /// <param name="LeadTimeDays">The number of days from an order to its arrival.</param>
-/// <param name="RunsOutOn">The first day on which demand finds no stock, or null if it lasts for over a year.</param>
+/// <param name="RunsOutOn">
+/// The first day on which demand finds no stock, or null if it lasts over a year. Without stock, it is today or null.
+/// </param>
 /// <param name="OrderBy">
 /// The last day on which an order arrives before that. It can be past, and is null if no order is needed or possible.
 /// </param>
@@ -27,7 +29,9 @@ public sealed record ProjectedStock(
     IReadOnlyList<ProjectedOrder> PlannedOrders,
     IReadOnlyList<ProjectedDay> Days)
 {
-    /// <summary>False in a markdown, after a one-time purchase, or if the sale ends before an order arrives.</summary>
+    /// <summary>
+    /// False if it is not restocked, in a markdown or was bought once, or if the sale ends before an order arrives.
+    /// </summary>
     public bool CanOrder { get; init; }
 
     /// <summary>The units at which an order is due today, allowing for returns and the supplier's calendar.</summary>

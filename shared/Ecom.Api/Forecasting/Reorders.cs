@@ -54,10 +54,28 @@ public sealed record ReorderProposal
     [JsonPropertyName("lateUnits")]
     public int Late { get; init; }
 
+    /// <summary>The id of the product's group, such as its style, or null if it has none.</summary>
+    public string? Group { get; init; }
+
+    /// <summary>The name of that group.</summary>
+    public string? GroupName { get; init; }
+
+    /// <summary>The product's options in its group, such as "Black / XL", or null if it has none.</summary>
+    public string? Variant { get; init; }
+
+    /// <summary>The units sold in the last 56 days including today, before returns.</summary>
+    public int Sold56Days { get; init; }
+
+    /// <summary>The units sold in the last 365 days including today, before returns.</summary>
+    public int Sold365Days { get; init; }
+
     /// <summary>The units owed to customers.</summary>
     public int BackOrders { get; init; }
 
-    /// <summary>The first day on which demand finds no stock without a new order; null if not within a year.</summary>
+    /// <summary>
+    /// The first day on which demand finds no stock without a new order; null if not within a year. Without stock, it
+    /// is today or null.
+    /// </summary>
     public DateOnly? RunsOutOn { get; init; }
 
     /// <summary>The last day on which an order arrives before the stock runs out. It can be in the past.</summary>
@@ -151,6 +169,10 @@ public sealed record ReorderProposal
     /// <summary>Whether the product was on sale at that time, or null if the withdrawal predates this column.</summary>
     [JsonIgnore]
     public bool? WithdrawnOnSale { get; init; }
+
+    /// <summary>A cause that the stock at that time does not show: not_restocked or can_wait.</summary>
+    [JsonIgnore]
+    public string? WithdrawnBecause { get; init; }
 }
 
 /// <summary>The totals of one supplier's open proposals. Amounts are in minor units of the base currency.</summary>

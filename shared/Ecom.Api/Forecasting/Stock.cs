@@ -46,7 +46,7 @@ public sealed record StockHealth
 
     /// <summary>
     /// The state: out_of_stock, low (an order is due or a shortage is coming), overstock, unsold (no demand is
-    /// expected) or healthy.
+    /// expected), healthy or not_restocked.
     /// </summary>
     public required string State { get; init; }
 
@@ -68,10 +68,16 @@ public sealed record StockHealth
     /// <summary>The estimated units of sales lost since the product ran out, or null while it is in stock.</summary>
     public double? UnitsLost { get; init; }
 
+    /// <summary>The units of the product's open reorder proposal, or null if it has none.</summary>
+    public int? ProposedQuantity { get; init; }
+
     /// <summary>The units owed to customers.</summary>
     public int BackOrders { get; init; }
 
-    /// <summary>The first day on which demand finds no stock without a new order; null if not within a year.</summary>
+    /// <summary>
+    /// The first day on which demand finds no stock without a new order; null if not within a year. Without stock, it
+    /// is today or null.
+    /// </summary>
     public DateOnly? RunsOutOn { get; init; }
 
     /// <summary>The last day on which an order arrives before the stock runs out. It can be in the past.</summary>
@@ -105,7 +111,7 @@ public sealed record StockHealth
 }
 
 /// <summary>The products in one state of stock health.</summary>
-/// <param name="State">The state: out_of_stock, low, overstock, unsold or healthy.</param>
+/// <param name="State">The state: out_of_stock, low, overstock, unsold, healthy or not_restocked.</param>
 /// <param name="Products">The number of products.</param>
 /// <param name="Units">The number of their units in stock.</param>
 /// <param name="StockValue">The cost of those units, in minor units of the base currency.</param>
@@ -113,6 +119,8 @@ public sealed record StockHealth
 /// <param name="RevenueAtRisk">Their revenue at risk, in minor units of the base currency.</param>
 /// <param name="NetRevenueAtRisk">The revenue at risk without tax, in minor units.</param>
 /// <param name="ProductsWithoutCost">The number of products in stock whose unknown cost the values leave out.</param>
+/// <param name="Proposals">The number of products with an open reorder proposal.</param>
+/// <param name="ProposalsNetRevenueAtRisk">Their part of the revenue at risk without tax, in minor units.</param>
 public sealed record StockTotal(
     string State,
     long Products,
@@ -121,4 +129,24 @@ public sealed record StockTotal(
     long ExcessValue,
     long RevenueAtRisk,
     long NetRevenueAtRisk,
-    long ProductsWithoutCost);
+    long ProductsWithoutCost,
+    long Proposals,
+    long ProposalsNetRevenueAtRisk);
+
+/// <summary>A product, or a group with its variants, that the shop does not buy again.</summary>
+public sealed record NotRestocked
+{
+    /// <summary>The id of the product or group.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>Its name, or null if it is not in the catalogue.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The number of a group's variants that this choice covers, or 0 for a product.</summary>
+    public int Variants { get; init; }
+
+    public required DateTimeOffset UpdatedAt { get; init; }
+
+    /// <summary>The person or API key that made the choice.</summary>
+    public required string UpdatedBy { get; init; }
+}

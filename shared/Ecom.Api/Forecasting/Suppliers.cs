@@ -152,6 +152,7 @@ public sealed record ProductSupply
 /// <param name="ArticleNumber">The supplier's number for the product.</param>
 /// <param name="SupplierPrice">The supplier's price of one unit, in minor units of its currency.</param>
 /// <param name="SupplierCurrency">The ISO 4217 code of that price.</param>
+/// <param name="Restocked">False if the product or its group is marked as not restocked.</param>
 public sealed record SupplyResponse(
     string ProductId,
     string? Supplier,
@@ -172,4 +173,5 @@ public sealed record SupplyResponse(
     long? OrderCost,
     string? ArticleNumber,
     long? SupplierPrice,
-    string? SupplierCurrency);
+    string? SupplierCurrency,
+    bool Restocked);

@@ -93,6 +93,7 @@ public sealed class StockApiTests(DemoShop shop)
         {
             ("suppliers", $"supplier\n{id}"),
             ("supply", $"productId,packSize\n{id},2"),
+            ("restocking", $"productId,restocked\n{id},no"),
             ("purchase-orders", $"number,productId,quantity\n{id},{id},2"),
             ("events", $"id,kind,firstDay\n{id},other,{day}"),
             ("prices", $"productId,firstDay,price\n{id},{day},2.50"),
@@ -119,6 +120,7 @@ public sealed class StockApiTests(DemoShop shop)
 
         await _planner.DeleteAsync(Service, $"/v1/corrections/{correction["correctionId"]}");
         await _planner.PutAsync(Service, $"{product}/supply", new { packSize = 3 });
+        await _planner.PostAsync(Service, "/v1/restocking", new { ids = new[] { id }, restocked = true });
         var offer = new { productId = id, competitor = "Rival", price = 190, observedAt = DateTime.UtcNow };
         await _planner.PostAsync(Service, "/v1/market-prices", new[] { offer });
         var prices = new Dictionary<string, long> { [id] = 250 };

@@ -62,6 +62,7 @@ public sealed class PlanCommandTests : IAsyncLifetime
             ("events", "name,kind,firstDay\nStocktaking,closed,2026-12-30", "events where kind = 'closed'"),
             ("prices", "productId;firstDay;price\ntea;2026-12-10;12,99", "planned_prices where price = 1299"),
             ("supply", "productId;supplier;unitCost\ntea;Assam;4,80", "supply where unit_cost = 480"),
+            ("restocking", "productId,restocked\ntea,no", "restocking where not restocked"),
             ("suppliers", "supplier;orderCost\nAssam;7,50", "suppliers where order_cost = 750"),
             ("market-prices", "productId,competitor,day,price\ntea,teas.example,2026-11-15,11.50",
                 "market_prices where price = 1150"),

@@ -51,7 +51,7 @@ public sealed class StockHealthTests
         var file = await client.GetStringAsync("/v1/stock-health?format=csv&state=overstock");
         Assert.StartsWith("supplier,product,name,state,stock,underWay,expectedPerDay,daysOfCover,unitsLost,", file);
         Assert.Equal(
-            """,much,"'=""much"", 1",overstock,500,0,2,250,,0,0,2027-08-01,2027-07-25,A,,320,,0""",
+            """,much,"'=""much"", 1",overstock,500,0,2,250,,0,0,2027-08-01,2027-07-25,A,,320,,0,""",
             file.Split("\r\n")[1]);
         using var wrong = await client.GetAsync("/v1/stock-health?state=lost");
         Assert.Equal(HttpStatusCode.BadRequest, wrong.StatusCode);

@@ -28,6 +28,7 @@ public sealed class ClientFieldsTests
         (typeof(PurchaseOrder), typeof(Ecom.Client.SupplierOrder)),
         (typeof(ProjectedStock), typeof(Ecom.Client.ProjectedStock)),
         (typeof(StockHealth), typeof(Ecom.Client.StockHealth)),
+        (typeof(NotRestocked), typeof(Ecom.Client.NotRestocked)),
         (typeof(WhatIfResponse), typeof(Ecom.Client.WhatIfAnswer)),
         (typeof(BestPriceResponse), typeof(Ecom.Client.BestPriceAnswer)),
         (typeof(Correction), typeof(Ecom.Client.ForecastCorrection)),

@@ -106,6 +106,7 @@ public sealed class ReorderReasonTests
                 "No longer due: it is no longer expected to sell.",
                 "No longer due: an order would come too late, one was already placed, or it is in a markdown.",
                 "No longer due: stock or forecast has changed.",
+                "No longer due: an order can wait for over 60 days.",
             ],
             new[]
             {
@@ -114,6 +115,7 @@ public sealed class ReorderReasonTests
                 _withdrawn with { WithdrawnDueAt = null },
                 _withdrawn with { WithdrawnStock = 5 },
                 _withdrawn with { WithdrawnOnSale = null },
+                _withdrawn with { WithdrawnStock = 5, WithdrawnBecause = "can_wait" },
             }.Select(Describe));
     }
 }

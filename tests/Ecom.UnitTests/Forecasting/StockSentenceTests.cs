@@ -66,6 +66,8 @@ public sealed class StockSentenceTests
         Check($"on {Date} comes too late", said => said[0] >= stock.EndDay || review.Path.Lost.Take(said[0]).Sum() > 0);
         Check($"{Number} would do", said => said[0] > 0 && said[0] < proposal.Quantity);
         Check($"takes orders on {Date}", said => said[0] > 0 && stock.Calendar.TakesOrders(said[0]));
+        Assert.False(
+            !review.Order.IsLast && stock.BackOrders == 0 && !(proposal.OrderBy <= _today.AddDays(60)), _text);
         Check("last day to order was", _ => proposal.OrderBy < _today);
         Check(
             $"more lasts? until {Date}",
