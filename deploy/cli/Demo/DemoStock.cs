@@ -46,6 +46,12 @@ internal static class DemoStock
         }
 
         await DemoPurchases.AddAsync(client, due, [.. _suppliers.Select(one => one.Id)], today, cancellation);
+        var stopped = due.Skip(10).TakeLast(1).Select(GetProduct).ToArray();
+        if (stopped.Length > 0)
+        {
+            await client.PostAsync(Service, "/v1/restocking", new { ids = stopped, restocked = false }, cancellation);
+        }
+
         var closure = new { name = "Stocktaking", kind = "closed", firstDay = today.AddDays(28) };
         await client.PutAsync(Service, "/v1/events/stocktaking", closure, cancellation);
         if (bestSellers.Count > 0 && (await ListAsync($"/v1/promotions?from={today:O}")).Count == 0)

@@ -63,8 +63,8 @@ internal sealed class ProductTools(Reports reports)
         [Description(OffsetText)] int offset = 0,
         CancellationToken cancellation = default)
     {
-        const string Fields =
-            "productId name supplier quantity unitCost value netRevenueAtRisk stock underWay runsOutOn orderBy reason";
+        const string Fields = "productId name supplier quantity unitCost value netRevenueAtRisk stock underWay "
+            + "sold56Days sold365Days runsOutOn orderBy reason";
         var request = new ReportRequest(Forecasting, "v1/reorder-proposals?state=open&sort=-netRevenueAtRisk", Fields)
             .With("search", search).With("supplier", supplier);
         return reports.ReadAsync(request.Page(limit, offset), cancellation);
@@ -74,7 +74,7 @@ internal sealed class ProductTools(Reports reports)
     [Description("Compares each product's units in stock with its expected sales, worst first. Overstock lasts more "
         + "than 90 days. Stock is valued at cost, and money is in minor units.")]
     public Task<JsonObject> GetStockHealthAsync(
-        [Description("One of out_of_stock, low, overstock, unsold and healthy.")] string? state = null,
+        [Description("One of out_of_stock, low, overstock, unsold, healthy and not_restocked.")] string? state = null,
         [Description(SearchText)] string? search = null,
         [Description(CategoryText)] string? category = null,
         [Description(LimitText)] int limit = DefaultRows,

@@ -66,6 +66,10 @@ public sealed partial class DataTable<T>
     [Parameter]
     public Func<T, object>? RowKey { get; set; }
 
+    /// <summary>Returns the rows below a row. They stay on its page, and are exported in its place.</summary>
+    [Parameter]
+    public Func<T, IReadOnlyList<T>> Children { get; set; } = _ => [];
+
     /// <summary>Selects the row to highlight.</summary>
     [Parameter]
     public Func<T, bool>? IsCurrent { get; set; }
@@ -101,7 +105,9 @@ public sealed partial class DataTable<T>
         From?.Path.Contains("search=", StringComparison.Ordinal) == true ? Navigation.GetQuery("search") : null;
 
     private int PageNumber =>
-        int.TryParse(Navigation.GetQuery($"{Prefix}page"), out var number) ? Math.Clamp(number, 1, 1_000_000) : 1;
+        int.TryParse(Navigation.GetQuery($"{Prefix}page"), out var number) ? Math.Clamp(number, 1, LastPage) : 1;
+
+    private int LastPage => Items is null ? 1_000_000 : 1 + (Math.Max(0, Items.Count() - 1) / PageSize);
 
     private int Offset => (PageNumber - 1) * PageSize;
 
@@ -209,7 +215,8 @@ public sealed partial class DataTable<T>
 
     private async Task ExportAsync()
     {
-        var rows = await (ExportFrom?.With("sort", Sort).GetAsync<List<T>>() ?? ReadAllAsync());
+        var listed = await (ExportFrom?.With("sort", Sort).GetAsync<List<T>>() ?? ReadAllAsync());
+        var rows = listed.SelectMany(row => Children(row).DefaultIfEmpty(row)).ToList();
         var columns = _columns.Where(column => column.Value is not null).ToArray();
         var names = await Names.GetAsync(columns
             .Where(column => column.Kind == ColumnKind.Product)

@@ -49,7 +49,8 @@ internal sealed class TopicSources(
             $"Reorder {one.Name ?? one.ProductId}",
             "/stock",
             $"Order {Format.Count(one.Quantity, "unit")}{Deadline(one.OrderBy)}.",
-            $"The stock is {Format.Count(one.Stock)}."))];
+            $"The stock is {Format.Count(one.Stock - one.BackOrders)}"
+                + (one.UnderWay > 0 ? $", with {Format.Count(one.UnderWay)} on order." : ".")))];
     }
 
     private static async Task<Finding[]> ReadConnectorsAsync(ServiceApi api, CancellationToken cancellation)

@@ -67,6 +67,15 @@ document.addEventListener("keydown", (press) => {
   }
 });
 
+// The buttons for paging are below a table, and the next page is read from its top.
+document.addEventListener("click", (click) => {
+  const link = click.target instanceof Element ? click.target.closest(".table-footer a") : null;
+  const table = link?.closest(".table-footer")?.previousElementSibling;
+  if (table && table.getBoundingClientRect().top < 0) {
+    (table.closest(".card") ?? table).scrollIntoView();
+  }
+});
+
 // A dialog takes the focus as soon as it appears. The server would move it a round trip later, while the user types.
 let dialogForm: Element | null = null;
 let dialogOpener: HTMLElement | null = null;

@@ -28,6 +28,9 @@ internal static class PlanningApi
             ? terms
             : new SupplyTerms();
 
+    public static Task SetRestockedAsync(this ServiceApi api, string[] ids, bool restocked) =>
+        api.Forecasting($"v1/restocking").PostAsync(new { ids, restocked });
+
     public static Task<Purchase> PreviewOrderAsync(this ServiceApi api, string? supplier, IEnumerable<object> lines) =>
         api.Forecasting($"v1/purchasing/preview").QueryAsync<Purchase>(new { supplier, lines });
 

@@ -25,25 +25,28 @@ internal sealed class ProposalSelection
         (Draft.Typed[row.ProposalId], Draft.Selected[row.ProposalId], _rows[row.ProposalId]) =
             (quantity, row.Quantity, row);
 
-    public void Select(ReorderProposal row, bool isSelected)
+    public void Select(IEnumerable<ReorderProposal> rows, bool isSelected)
     {
-        if (isSelected)
+        foreach (var row in rows)
         {
-            (Draft.Selected[row.ProposalId], _rows[row.ProposalId]) = (GetProposed(row), row);
-        }
-        else
-        {
-            Draft.Selected.Remove(row.ProposalId);
-            _rows.Remove(row.ProposalId);
+            if (isSelected)
+            {
+                (Draft.Selected[row.ProposalId], _rows[row.ProposalId]) = (GetProposed(row), row);
+            }
+            else
+            {
+                Draft.Selected.Remove(row.ProposalId);
+                _rows.Remove(row.ProposalId);
+            }
         }
     }
 
     /// <summary>Forgets both the selection and the typed quantities of some rows.</summary>
     public void Remove(params ReorderProposal[] rows)
     {
+        Select(rows, false);
         foreach (var row in rows)
         {
-            Select(row, false);
             Draft.Typed.Remove(row.ProposalId);
         }
     }

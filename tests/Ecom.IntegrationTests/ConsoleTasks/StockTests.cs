@@ -67,6 +67,46 @@ public sealed class StockTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task A_buyer_sees_a_style_with_its_sizes_and_stops_and_resumes_restocking()
+    {
+        var products = await CreateAsync(shop);
+        var style = $"{Markup} {products.Supplier}";
+        foreach (var (index, size) in new[] { "L", "XS" }.Index())
+        {
+            var variant = new { group = $"{products.Supplier}/set", group_name = style, options = new { size } };
+            await shop.WithKey("importer").PutAsync("ingestion", products.GetPath(index), variant);
+        }
+
+        await Eventually.ReadAsync(
+            () => shop.As(Roles.Planner).GetAsync(Service, $"/v1/reorder-proposals?supplier={products.Supplier}"),
+            all => all.AsArray().Count(one => (string?)one!["state"] == "open" && one["group"] is not null) == 2);
+        await using var tab = await shop.OpenAsync(Roles.Planner, $"/stock?search={products.Supplier}");
+        var names = tab.Page.Locator(".product a");
+        await Expect(names).ToHaveTextAsync([style, "XS", "L", products.Names[2]]);
+        await Expect(tab.Row(style).Locator("[data-title='Sold in 8 weeks']")).ToHaveTextAsync("20");
+        Assert.Equal(4, (await tab.DownloadAsync(tab.Button("Export CSV").First)).Count(letter => letter == '\n'));
+
+        await tab.Page.GetByLabel($"Select {style}").CheckAsync();
+        await tab.SeeAsync("2 selected");
+        await tab.Button("Stop restocking selected").ClickAsync();
+        await Expect(names).ToHaveTextAsync([products.Names[2]]);
+        await tab.Button("Undo").ClickAsync();
+        await tab.Button("Stop restocking", tab.Row(style)).ClickAsync();
+        await Expect(names).ToHaveTextAsync([products.Names[2]]);
+
+        await tab.Link("Not restocked").ClickAsync();
+        await tab.SeeAsync("Restock again", tab.Row(style));
+        await tab.CheckLayoutAsync("stock-not-restocked");
+        await tab.Link(style).ClickAsync();
+        await tab.SeeAsync("This is not restocked");
+        await tab.Button("Restock again").ClickAsync();
+        await Expect(tab.Button("Stop restocking")).ToBeVisibleAsync();
+        await tab.GoToAsync($"/stock?search={products.Supplier}");
+        await Expect(names).ToHaveCountAsync(4);
+        await tab.CheckLayoutAsync("stock-styles");
+    }
+
+    [Fact]
     public async Task An_order_is_written_changed_and_cancelled_and_its_history_says_by_whom()
     {
         var number = DemoShop.NewId("26/PO");

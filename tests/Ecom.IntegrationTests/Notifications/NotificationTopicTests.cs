@@ -18,7 +18,12 @@ public sealed class NotificationTopicTests(MailingShop shop) : IClassFixture<Mai
     [Fact]
     public async Task A_planner_chooses_reorders_and_a_summary_with_the_figures_of_Today()
     {
-        var products = await StockedProducts.CreateAsync(shop);
+        var (products, planner) = (await StockedProducts.CreateAsync(shop), shop.As(Roles.Planner));
+        var order = new { productId = products.Ids[0], quantity = 2 };
+        await planner.PostAsync("forecasting", "/v1/purchase-orders", order);
+        await Eventually.ReadAsync(
+            () => planner.GetAsync("forecasting", "/v1/reorder-proposals?state=open"),
+            open => open.AsArray().Any(one => (int)one!["underWay"]! == 2));
         await Eventually.ReadAsync(
             () => shop.As(Roles.Viewer).GetAsync("analytics", "/v1/stats?metrics=orders"),
             stats => (double?)stats["totals"]!["orders"] == 5);
@@ -38,6 +43,7 @@ public sealed class NotificationTopicTests(MailingShop shop) : IClassFixture<Mai
         var reorders = await WaitForAsync(Roles.Planner, "Reorder");
         Assert.Equal($"Reorder {products.Names[2]}, and 2 more", reorders.Subject);
         Assert.All(products.Names, name => Assert.Contains($"- Reorder {name}. Order ", reorders.TextBody));
+        Assert.Contains("The stock is 1, with 2 on order.", reorders.TextBody);
         var summary = (await WaitForAsync(Roles.Planner, "Your shop's week")).TextBody;
         Assert.Contains("- Orders: 5 vs 0", summary);
         Assert.DoesNotContain("fraud", summary);

@@ -26,6 +26,13 @@ document.addEventListener("keydown", (press) => {
         control.click();
     }
 });
+document.addEventListener("click", (click) => {
+    const link = click.target instanceof Element ? click.target.closest(".table-footer a") : null;
+    const table = link?.closest(".table-footer")?.previousElementSibling;
+    if (table && table.getBoundingClientRect().top < 0) {
+        (table.closest(".card") ?? table).scrollIntoView();
+    }
+});
 let dialogForm = null;
 let dialogOpener = null;
 document.addEventListener("click", (click) => {
