@@ -46,7 +46,9 @@ internal static class DemoStock
         }
 
         await DemoPurchases.AddAsync(client, due, [.. _suppliers.Select(one => one.Id)], today, cancellation);
-        var stopped = due.Skip(10).TakeLast(1).Select(GetProduct).ToArray();
+
+        // The manual reorders p-0001.
+        var stopped = due.Skip(6).Select(GetProduct).Where(id => id != "p-0001").TakeLast(1).ToArray();
         if (stopped.Length > 0)
         {
             await client.PostAsync(Service, "/v1/restocking", new { ids = stopped, restocked = false }, cancellation);
