@@ -7,6 +7,9 @@ internal sealed class ForecastingOptions
 {
     public const string Section = "Forecasting";
 
+    /// <summary>The default service level.</summary>
+    public const double UsualLevel = 0.95;
+
     /// <summary>Overrides <c>Shop:BaseCurrency</c> for this service. The default is the shop's.</summary>
     [RegularExpression("^[A-Z]{3}$")]
     public string? BaseCurrency { get; init; }
@@ -65,5 +68,5 @@ internal sealed class ForecastingOptions
 
     /// <summary>The target probability that stock lasts until the next delivery.</summary>
     [Range(0.5, 0.9999)]
-    public double ServiceLevel { get; init; } = 0.95;
+    public double ServiceLevel { get; init; } = UsualLevel;
 }

@@ -25,6 +25,10 @@ public sealed class DemandModelTrainer
 {
     private const int MinExamples = 5_000;
 
+    // Shares of the shop's orders need this many products with this many orders in half a year.
+    private const int MinSellers = 20;
+    private const int MinOrders = 6;
+
     // More examples take longer and add little, so larger shops are sampled.
     private const int MaxProducts = 4_000;
 
@@ -51,8 +55,8 @@ public sealed class DemandModelTrainer
     private readonly List<DemandHistory> _sample = [];
     private readonly Random _random = new(1);
     private readonly NewProducts _newProducts = new();
-    private readonly OrderSizes _sizes = new();
     private readonly OfferColumns _offers = new();
+    private int _sellers;
     private int _seen;
     private int _days;
 
@@ -69,7 +73,7 @@ public sealed class DemandModelTrainer
 
         _offers.Add(product);
         _newProducts.Add(product.Kind, product.Units);
-        _sizes.Add(product);
+        _sellers += product.Orders.TakeLast(ExponentialDecay.Days).Sum() >= MinOrders ? 1 : 0;
         if (product.Units.Length < DemandExample.MinSeriesLength)
         {
             return;
@@ -92,26 +96,26 @@ public sealed class DemandModelTrainer
     /// <param name="policy">The terms on which the safety stock is calibrated, or null to leave it.</param>
     public DemandModel Fit(int backtestDays, StockPolicyOptions? policy = null)
     {
-        if (_sizes.Fit() is not { } sizes)
+        if (_sellers < MinSellers)
         {
             return new DemandModel(_newProducts, (_, _) => null, _sample, policy);
         }
 
         // Tastes change within weeks in one shop, and hardly in a year in another.
-        var memory = _memories.MinBy(one => _sample.Sum(product => ComputeError(product, sizes, one)))!;
-        var trees = new Lazy<(DemandTrees All, DemandTrees Before)?>(() => FitTrees(sizes, backtestDays));
+        var memory = _memories.MinBy(one => _sample.Sum(product => ComputeError(product, one)))!;
+        var trees = new Lazy<(DemandTrees All, DemandTrees Before)?>(() => FitTrees(backtestDays));
         return new DemandModel(_newProducts, GetMethod, _sample, policy);
 
         IForecaster GetMethod(DemandHistory product, string? method) =>
             method == BoostedMean.Method && trees.Value is var (all, before)
-                ? new BoostedMean(product, new DemandRow(product, sizes, _offers), all, before)
-                : new ShopShare(product, sizes, memory);
+                ? new BoostedMean(product, new DemandRow(product, _offers), all, before)
+                : new ShopShare(product, memory);
     }
 
     // Returns null if data is scarce or simpler methods did better.
-    private (DemandTrees All, DemandTrees Before)? FitTrees(ShopOrderSize sizes, int backtestDays)
+    private (DemandTrees All, DemandTrees Before)? FitTrees(int backtestDays)
     {
-        DemandExample[] all = [.. _sample.SelectMany(product => DemandExample.Create(product, sizes, _offers))];
+        DemandExample[] all = [.. _sample.SelectMany(product => DemandExample.Create(product, _offers))];
         DemandExample[] known = [.. all.Where(example => example.Age >= backtestDays)];
         DemandExample[] unknown = [.. all.Where(example => example.Age < backtestDays)];
         if (known.Length < MinExamples || unknown.Length == 0)
@@ -141,9 +145,9 @@ public sealed class DemandModelTrainer
             DemandTrees.Calibrate(before, known));
     }
 
-    private static double ComputeError(DemandHistory product, ShopOrderSize sizes, ExponentialDecay memory)
+    private static double ComputeError(DemandHistory product, ExponentialDecay memory)
     {
-        var share = new ShopShare(product, sizes, memory);
+        var share = new ShopShare(product, memory);
         return DemandExample.GetOrigins(product).Sum(origin => Math.Abs(origin.Sold - share.Level(origin.Days)));
     }
 
@@ -200,9 +204,9 @@ internal readonly record struct DemandExample(int Age, double Unit, double Ratio
     }
 
     /// <summary>The examples of a product, the newest first.</summary>
-    public static IEnumerable<DemandExample> Create(DemandHistory product, ShopOrderSize sizes, OfferColumns offers)
+    public static IEnumerable<DemandExample> Create(DemandHistory product, OfferColumns offers)
     {
-        var rows = new DemandRow(product, sizes, offers);
+        var rows = new DemandRow(product, offers);
         foreach (var (age, days, sold) in GetOrigins(product))
         {
             var row = new float[DemandRow.Width];

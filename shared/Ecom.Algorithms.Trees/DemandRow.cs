@@ -7,7 +7,7 @@ namespace Ecom.Algorithms.Trees;
 /// The features of <see cref="DemandModel"/>: a product's history relative to the <see cref="ShopShare"/> forecast, its
 /// age, and its <see cref="OfferColumns"/>.
 /// </summary>
-internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, OfferColumns offers)
+internal sealed class DemandRow(DemandHistory product, OfferColumns offers)
 {
     /// <summary>The number of features.</summary>
     public const int Width = SalesWidth + OfferColumns.Width;
@@ -37,7 +37,7 @@ internal sealed class DemandRow(DemandHistory product, ShopOrderSize sizes, Offe
 
     private static readonly ExponentialDecay[] _memories = [new(5), new(14), new(Month), new(56)];
 
-    private readonly ShopShare _share = new(product, sizes, _memories[2]);
+    private readonly ShopShare _share = new(product, _memories[2]);
 
     /// <summary>The indices of the four-week and eight-week means.</summary>
     public static ReadOnlySpan<int> PlainMeans => [0, 1];

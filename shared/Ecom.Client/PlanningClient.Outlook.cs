@@ -30,7 +30,11 @@ public sealed partial class PlanningClient
 /// <param name="Year">The total of the 52 weeks after the origin.</param>
 /// <param name="Periods">The days, weeks or months, earliest first.</param>
 public sealed record YearOutlook(
-    DateOnly Origin, int Products, int ProductsWithoutPrice, DemandPeriod Year, IReadOnlyList<DemandPeriod> Periods);
+    DateOnly Origin, int Products, int ProductsWithoutPrice, DemandPeriod Year, IReadOnlyList<DemandPeriod> Periods)
+{
+    /// <summary>The share of the whole shop's forecast that comes from new products and bulk orders.</summary>
+    public double OtherShare { get; init; }
+}
 
 /// <summary>The sales and forecast of a period. One that has begun has both, which add up to its total.</summary>
 /// <param name="FirstDay">The first day.</param>

@@ -23,7 +23,7 @@ public sealed record ProductForecast(
     /// <summary>The product's category; null if unknown.</summary>
     public string? Category { get; init; }
 
-    /// <summary>The method that a planner has pinned; null if back-tests select it.</summary>
+    /// <summary>The method that a planner has pinned; null if it is the default one.</summary>
     public string? FixedMethod { get; init; }
 
     /// <summary>

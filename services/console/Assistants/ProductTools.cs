@@ -48,7 +48,7 @@ internal sealed class ProductTools(Reports reports)
         [Description(OffsetText)] int offset = 0,
         CancellationToken cancellation = default)
     {
-        const string Fields = "group products units low80 high80 revenue netRevenue productsWithoutPrice";
+        const string Fields = "group products units low80 high80 revenue netRevenue productsWithoutPrice otherShare";
         var request = new ReportRequest(Forecasting, "v1/demand", Fields).With("by", by).With("category", category);
         return reports.ReadAsync(request.Page(MaxRows, offset), cancellation);
     }

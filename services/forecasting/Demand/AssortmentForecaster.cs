@@ -118,11 +118,12 @@ internal sealed partial class AssortmentForecaster(
             var history = demand.History with { Method = method, SeasonSource = source?.SeasonSource };
 
             // The plan takes the place of what the shared model knows about new products.
+            var alone = known with { Demand = null, Reconciliation = null };
             var forecast = LaunchForecast.Blend(
                 launch,
                 origins?[0].Group == id ? source?.Total.Outlook : source?.GetOutlook(id!),
                 demand,
-                demand.HasSales ? forecaster.Forecast(history, shop, known with { Demand = null }, origin, now) : null,
+                demand.HasSales ? forecaster.Forecast(history, shop, alone, origin, now) : null,
                 launch.FirstDay > origin ? EstimateFromSales(members, method)?.Total.Outlook : null,
                 origin);
             return new GroupForecast(demand, forecast) { SeasonSource = history.SeasonSource ?? history };

@@ -21,22 +21,21 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
         ProductHistory product, ShopDays shop, SharedModels known, DateOnly origin, DateTimeOffset now)
     {
         var planned = new SalesPlan(product, shop, known, Options, origin, now);
-        var usual = known.Usual(product, shop);
         var completeDays = product.Series.Days.Count(day => day <= origin);
+        product = product.SinceOnSale(shop);
+        var usual = known.Usual(product, shop);
+        var reconciled = product.Method is null
+            ? known.Reconciliation?.GetFactors(usual.History, planned.Days.Length)
+            : null;
         double[] factors =
         [
-            .. planned.Days.Select((day, at) => planned.Factors[at] * usual.FactorOn(day)
+            .. planned.Days.Select((day, at) => planned.Factors[at] * usual.FactorOn(day) * (reconciled?[at] ?? 1)
                 * (shop.PlannedGrowth?.GetFactor(at, known.Growth?.Expected ?? 1) ?? 1)
                 * known.Events.GetFactor(shop.Events.On(day, product.Prices.Category), usual.Season?.On(day) ?? 1)),
         ];
-
-        // The shared model would take a short season for a launch, and compare it with the shop's sales of that time.
-        var shared = usual.Days.Length < product.Series.Days.Length || usual.Season?.IsAssumed is true
-            ? null
-            : known.Demand;
         var plan = _config.Plan(
             usual.History,
-            history => shared?.GetForecaster(history, product.Method),
+            history => known.FindDemandModel(product, usual)?.GetForecaster(history, product.Method),
             factors,
             product.Method,
             completeDays > 0 ? product.Today : null,

@@ -52,15 +52,14 @@ internal sealed class DemandReader(
         UsualUnits = await sales.ReadUsualUnitsAsync(FirstDay(origin), origin, cancellation),
     };
 
-    /// <summary>Reads the complete days of products with sales, retired ones too, as learning requires.</summary>
+    /// <summary>Reads the complete days of products and groups, retired ones too, as learning requires.</summary>
     /// <param name="after">Products after this id.</param>
     /// <param name="origin">The last day of every series.</param>
     /// <param name="shop">The shop's daily data.</param>
     /// <param name="cancellation">Cancels the operation.</param>
     public IAsyncEnumerable<IReadOnlyList<ProductHistory>> ReadAsync(
         string after, DateOnly origin, ShopDays shop, CancellationToken cancellation) =>
-        ReadAsync(after, GetWindow(origin, origin, shop), shop, cancellation)
-            .Select(IReadOnlyList<ProductHistory> (batch) => [.. batch.Where(one => one.Series.Days.Length > 0)]);
+        ReadAsync(after, GetWindow(origin, origin, shop), shop, cancellation);
 
     /// <summary>
     /// Reads the demand including the sales so far on the day after the origin, and the products that first sold on

@@ -23,7 +23,7 @@ internal static class MethodEndpoints
             .ProducesErrors(404)
             .WithSummary("Compares all forecasting methods on a product.")
             .WithDescription("Returns the back-test, forecast, intervals and stock levels of each method, lowest error "
-                + "(`rmse`) first, and changes nothing. `automatic` is the method that back-tests choose. A small lead "
+                + "(`rmse`) first, and changes nothing. `automatic` is the method that Ecom uses by default. A small lead "
                 + "in a back-test is usually due to chance. During back-tests, slow methods are fitted only once or "
                 + "once a week. The request takes about a second, or longer if it must first train the shop's "
                 + "model or its trees.")
@@ -33,13 +33,13 @@ internal static class MethodEndpoints
             .WithSummary("Sets a fixed forecasting method for a product.")
             .WithDescription("The product's forecast and reorder proposal are updated in the same way as after a sale. "
                 + $"`method` is one of {_names}. The first three are trained on the entire shop, and need enough "
-                + "of its sales. While the fixed method is unavailable, back-tests choose "
-                + "the method and the forecast includes a warning. arima, mstl and combined add a few tenths of a "
+                + "of its sales. While the fixed method is unavailable, the default "
+                + "method is used and the forecast includes a warning. arima, mstl and combined add a few tenths of a "
                 + "second per product to each run.")
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapDelete("/v1/products/{productId}/method", DeleteMethod)
             .WithName(nameof(DeleteMethod))
-            .WithSummary("Removes a product's fixed method, so that back-tests choose the method again.")
+            .WithSummary("Removes a product's fixed method, so that it gets the default method again.")
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
     }
 

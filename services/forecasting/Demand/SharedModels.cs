@@ -29,6 +29,12 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
     /// <summary>The shop's growth, or null if it cannot be measured.</summary>
     public MeasuredGrowth? Growth { get; init; }
 
+    /// <summary>Holds the products against the shop's total, or null if the shop has too few.</summary>
+    public Reconciliation? Reconciliation { get; init; }
+
+    /// <summary>The shop's sales divided by those of its forecasts, which lack new products and bulk orders.</summary>
+    public double WholeShopFactor { get; init; } = 1;
+
     /// <summary>Learns the models from all products.</summary>
     /// <param name="read">Reads the products, group by group. It is called once for each pass.</param>
     /// <param name="shop">The shop's daily data.</param>
@@ -43,7 +49,7 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
         CancellationToken cancellation)
     {
         var responses = new PriceResponseTrainer { TrustsFewOccasions = shop.Calendar.HasPromotions(shop.Lines.Keys) };
-        await foreach (var product in read())
+        await foreach (var product in read().Where(one => one.Series.Days.Length > 0))
         {
             var past = shop.Calendar.PricesOn(product.Series.Days, product.Prices);
             responses.Add(
@@ -75,22 +81,32 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
         var learning = new DemandModelTrainer();
         var events = new EventLearning(shop.Events);
         var curves = new CategoryCurves();
+        var total = new ShopTotal(shop, origin);
         await foreach (var (product, adjusted) in GroupDemand.MergeAsync(read(), shop, known.Prices, curves)
-            .ConvertAllAsync(one => (one, known.WithoutSeason(one, shop)), cancellation))
+            .ConvertAllAsync(one => (one, known.WithoutSeason(one.SinceOnSale(shop), shop)), cancellation))
         {
             var (history, days, _, _) = adjusted;
             learning.Add(WithoutEvents(history, days, shop.Events));
             events.Add(history.Units, days, product.Prices.Category);
+            total.Add(product);
         }
 
         var backtestDays = new DemandPlanner(options.HorizonDays, options.BacktestOrigins).BacktestDays;
-        return known with
+        known = known with
         {
             Demand = learning.Fit(backtestDays, new OrderTerms(options, null, null).GetPolicy(origin)),
             Events = events.Fit(),
             Curves = curves,
         };
+        return await total.FitAsync(known, cancellation);
     }
+
+    /// <summary>
+    /// Returns the demand model, unless the product has an off-season. The model would take a short season for a
+    /// launch, and compare it with the shop's sales of that time.
+    /// </summary>
+    public DemandModel? FindDemandModel(ProductHistory product, AdjustedDemand usual) =>
+        usual.Days.Length < product.Series.Days.Length || usual.Season?.IsAssumed is true ? null : Demand;
 
     /// <summary>Returns the response of a history to its prices, or null if it is unknown or already removed.</summary>
     public PriceResponse? FindResponse(ProductHistory product) =>

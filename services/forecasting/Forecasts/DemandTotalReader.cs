@@ -9,7 +9,8 @@ using Npgsql;
 namespace Ecom.Forecasting.Forecasts;
 
 /// <summary>Sums product forecasts into the expected demand of categories, days and the entire shop.</summary>
-internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, TimeProvider clock)
+internal sealed class DemandTotalReader(
+    NpgsqlDataSource database, ShopEstimateStore estimates, Shop shop, TimeProvider clock)
 {
     // The width of an 80 % interval, in standard deviations.
     private const string Width = "2.5631";
@@ -48,6 +49,8 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
             "day" => ("day::text", "1"),
             _ => ("'shop'", "1"),
         };
+        var isWholeShop = by != "category" && category is null;
+        var factor = isWholeShop ? await estimates.ReadWholeShopFactorAsync(cancellation) : 1;
         var sql = $"""
             with parts as (
                 select product_id, category, {(by == "day" ? "origin + number::int" : "null::date")} as day,
@@ -65,7 +68,7 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
             group by 1
             order by {order}
             offset @skip limit @count;
-            select {(by == "category" || category is not null ? "category_correlation" : "shop_correlation")}
+            select {(isWholeShop ? "shop_correlation" : "category_correlation")}
             from forecast_runs where state = 'succeeded' order by run_id desc limit 1;
             """;
 
@@ -75,7 +78,7 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
         var rows = (await results.ReadAsync<Sums>()).AsList();
 
         var correlation = await results.ReadSingleOrDefaultAsync<double?>();
-        return [.. rows.Select(row => row.With(correlation))];
+        return [.. rows.Select(row => row.ToTotal(correlation, factor))];
     }
 
     /// <summary>Values the units sold in the last four complete weeks as a forecast would have valued them.</summary>
@@ -123,20 +126,23 @@ internal sealed class DemandTotalReader(NpgsqlDataSource database, Shop shop, Ti
         double Squares,
         double? NetRevenue)
     {
-        public DemandTotal With(double? correlation)
+        public DemandTotal ToTotal(double? correlation, double factor)
         {
-            var total = ErrorCorrelation.ComputeTotal(Units, Deviations, Squares, correlation);
+            var total = ErrorCorrelation.ComputeTotal(Units, Deviations, Squares, correlation).Times(factor);
             return new DemandTotal(
                 Group,
                 Products,
-                Units,
+                total.Expected,
                 total.Low80,
                 total.High80,
                 total.Low95,
                 total.High95,
-                (long?)Math.Round(Revenue ?? 0) is var revenue && Revenue is null ? null : revenue,
+                Revenue is { } revenue ? (long)Math.Round(factor * revenue) : null,
                 ProductsWithoutPrice,
-                NetRevenue is { } net ? (long)Math.Round(net) : null);
+                NetRevenue is { } net ? (long)Math.Round(factor * net) : null)
+            {
+                OtherShare = 1 - (1 / factor),
+            };
         }
     }
 }

@@ -35,7 +35,7 @@ internal sealed class FixedMethodStore(NpgsqlDataSource database)
         return GetRow(method.ProductId).ChangeAsync(database, Sql, method, cancellation);
     }
 
-    /// <summary>Removes a product's fixed method, so that back-tests choose again.</summary>
+    /// <summary>Removes a product's fixed method, so that it gets the default one again.</summary>
     public Task DeleteAsync(string productId, CancellationToken cancellation)
     {
         const string Sql = """

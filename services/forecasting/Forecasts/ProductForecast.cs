@@ -16,7 +16,7 @@ internal sealed record ProductForecast
     /// <summary>The method used: the fixed one, or else the winner of the back-test.</summary>
     public required string Method { get; init; }
 
-    /// <summary>The method that a planner has pinned; null if back-tests select it.</summary>
+    /// <summary>The method that a planner has pinned, or null.</summary>
     public string? FixedMethod { get; init; }
 
     /// <summary>Expected units of each day.</summary>

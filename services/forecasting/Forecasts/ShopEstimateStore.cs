@@ -9,16 +9,24 @@ namespace Ecom.Forecasting.Forecasts;
 /// <summary>Stores what the last run learnt about the whole shop in the table <c>shop_estimates</c>.</summary>
 internal sealed class ShopEstimateStore(NpgsqlDataSource database)
 {
-    public Task SaveAsync(MeasuredGrowth? growth, ServiceCalibration? service, CancellationToken cancellation)
+    public Task SaveAsync(
+        MeasuredGrowth? growth, ServiceCalibration? service, double wholeShopFactor, CancellationToken cancellation)
     {
         const string Sql = """
-            insert into shop_estimates (growth, service) values (@growth::jsonb, @service::jsonb)
-            on conflict (single) do update set growth = excluded.growth, service = excluded.service
+            insert into shop_estimates (growth, service, whole_shop_factor)
+            values (@growthJson::jsonb, @serviceJson::jsonb, @wholeShopFactor)
+            on conflict (single) do update
+            set growth = excluded.growth, service = excluded.service, whole_shop_factor = excluded.whole_shop_factor
             """;
 
-        var row = new { growth = JsonSerializer.Serialize(growth), service = JsonSerializer.Serialize(service) };
-        return database.ExecuteAsync(Sql, row, cancellation);
+        var (growthJson, serviceJson) = (JsonSerializer.Serialize(growth), JsonSerializer.Serialize(service));
+        return database.ExecuteAsync(Sql, new { growthJson, serviceJson, wholeShopFactor }, cancellation);
     }
+
+    /// <summary>Returns the factor that adds new products and bulk orders to the sum of the forecasts.</summary>
+    public async Task<double> ReadWholeShopFactorAsync(CancellationToken cancellation) =>
+        await database.ExecuteScalarAsync<double?>("select whole_shop_factor from shop_estimates", null, cancellation)
+            ?? 1;
 
     public Task<MeasuredGrowth?> FindGrowthAsync(CancellationToken cancellation) =>
         FindAsync<MeasuredGrowth>("select growth from shop_estimates", cancellation);

@@ -17,7 +17,8 @@ internal static class TotalEndpoints
         app.MapGet("/v1/demand", GetDemand)
             .WithName(nameof(GetDemand))
             .WithSummary("Returns the total expected demand and revenue for the next 28 days.")
-            .WithDescription("The totals are sums of the product forecasts, and the units include intervals. `by` "
+            .WithDescription("The totals are sums of the product forecasts, and the units include intervals. Those of "
+                + "the whole shop also allow for new products and unusually large orders. `by` "
                 + "groups them by shop, category or day. `category` restricts them to a category and its "
                 + "subcategories; a category that has no products is rejected. `format=csv` returns a CSV file. "
                 + "Without `limit`, a JSON response has 50 rows and a file has all of them.")

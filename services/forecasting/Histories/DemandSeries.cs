@@ -77,6 +77,20 @@ internal sealed record DemandSeries(double[] Units, double[] Orders, double[] Sh
         };
     }
 
+    /// <summary>Returns the series with days without sales before its first.</summary>
+    public DemandSeries Prepend(int count, IReadOnlyDictionary<DateOnly, long> shop)
+    {
+        DateOnly[] days = [.. Enumerable.Range(-count, count).Select(Days[0].AddDays)];
+        return new DemandSeries(
+            [.. new double[count], .. Units],
+            [.. new double[count], .. Orders],
+            [.. days.Select(day => (double)shop.GetValueOrDefault(day)), .. Shop],
+            [.. days, .. Days])
+        {
+            IsFilled = IsFilled is [] ? [] : [.. new bool[count], .. IsFilled],
+        };
+    }
+
     // A stock-out starts after the last sale, unless the shop reported stock later. A day with sales is never a
     // stock-out.
     private static void Mark(bool[] outOfStock, bool[] hadSale, StockOut stockOut, DateOnly start)

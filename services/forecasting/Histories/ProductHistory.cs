@@ -17,7 +17,10 @@ internal sealed record ProductHistory(
     ProductSupply? Supply,
     IEnumerable<Correction> Corrections)
 {
-    /// <summary>The method that a planner has pinned; null if back-tests select it.</summary>
+    // The wait for the first order is estimated with this many more days, so that a few orders make no rate.
+    private const double PriorDays = 28;
+
+    /// <summary>The method that a planner has pinned, or null.</summary>
     public string? Method { get; init; }
 
     /// <summary>The sales so far on the current day, or null if there are none or they were not read.</summary>
@@ -60,6 +63,29 @@ internal sealed record ProductHistory(
     public DateOnly EndOfSale => IsRetired && Sales.Days.LastOrDefault() is var sold && !(Sales.LastDay < sold)
         ? sold
         : Sales.LastDay ?? DateOnly.MaxValue;
+
+    /// <summary>The day from which the catalogue and the stock allowed its first sale, or null if unknown.</summary>
+    public DateOnly? OnSaleFrom => StockOuts.Select(gap => gap.Back).Append(FirstDay)
+        .Where(day => day <= Sales.Days.FirstOrDefault(DateOnly.MaxValue)).Max();
+
+    /// <summary>
+    /// Returns the history with the days on which it waited for its first sale. Unless the shop has stated them, they
+    /// are as many as lie between two of its orders.
+    /// </summary>
+    public ProductHistory SinceOnSale(ShopDays shop)
+    {
+        if (Series.Days is not [var first, ..])
+        {
+            return this;
+        }
+
+        var wait = first.DayNumber - OnSaleFrom?.DayNumber
+            ?? (Series.Days.Length + PriorDays) / Math.Max(0, Sales.Orders.Sum() - 1);
+        var days = (int)Math.Min(wait, Math.Min(ExponentialDecay.Days, first.DayNumber - shop.FirstDay.DayNumber));
+        return days > 0
+            ? this with { Series = Series.Prepend(days, shop.Lines), SeasonSource = SeasonSource ?? this }
+            : this;
+    }
 
     /// <summary>Returns whether a value of the series was filled in for a stock-out.</summary>
     public bool IsEstimate(int at) => Series.IsFilled is [_, ..] filled && filled[at];

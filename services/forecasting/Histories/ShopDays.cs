@@ -8,6 +8,9 @@ namespace Ecom.Forecasting.Histories;
 /// <param name="Calendar">The past and planned discounts.</param>
 internal sealed record ShopDays(IReadOnlyDictionary<DateOnly, long> Lines, SalesCalendar Calendar)
 {
+    /// <summary>The first day with a sale, or the last possible day if there is none.</summary>
+    public DateOnly FirstDay { get; } = Lines.Keys.DefaultIfEmpty(DateOnly.MaxValue).Min();
+
     /// <summary>The days on which the shop's sales differ from usual.</summary>
     public EventCalendar Events { get; init; } = EventCalendar.None;
 

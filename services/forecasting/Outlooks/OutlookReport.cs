@@ -24,7 +24,12 @@ internal sealed record OutlookSelection(
 
 /// <summary>Builds reports of the coming year from the products' outlooks.</summary>
 internal sealed class OutlookReport(
-    OutlookScopeReader scopes, OutlookReader outlooks, SalesStore sales, Shop shop, TimeProvider clock)
+    OutlookScopeReader scopes,
+    OutlookReader outlooks,
+    ShopEstimateStore estimates,
+    SalesStore sales,
+    Shop shop,
+    TimeProvider clock)
 {
     /// <returns>Null if the product, group or category is unknown.</returns>
     public async Task<OutlookSelection?> SelectAsync(OutlookScope scope, CancellationToken cancellation)
@@ -65,10 +70,11 @@ internal sealed class OutlookReport(
         var past = await scopes.ReadSalesAsync(
             ids, new DayRange(periods.Min(period => period.LastYear.First), origin), cancellation);
         var correlation = await scopes.FindCorrelationAsync(scope.Category is not null, cancellation);
+        var factor = ids is null ? await estimates.ReadWholeShopFactorAsync(cancellation) : 1;
         var rows = Array.ConvertAll(periods, period =>
         {
             var (sold, before) = (past.Sum(period.Days), past.SumWhole(period.LastYear));
-            var total = period.Demand.GetTotal(scope.Group is not null, correlation);
+            var total = period.Demand.GetTotal(scope.Group is not null, correlation)?.Times(factor);
             return new OutlookPeriod(
                 period.Days.First,
                 period.Days.Last,
@@ -77,17 +83,20 @@ internal sealed class OutlookReport(
                 total?.High80,
                 total?.Low95,
                 total?.High95,
-                period.Demand.Revenue,
+                (long?)(factor * period.Demand.Revenue),
                 sold?.Units,
                 sold?.Revenue,
                 before?.Units,
                 before?.Revenue,
-                period.Demand.NetRevenue,
+                (long?)(factor * period.Demand.NetRevenue),
                 sold?.Net,
                 before?.Net);
         });
         return new OutlookResponse(
-            origin, products.Count, products.Count(product => product.Price is null), rows[^1], rows[..^1]);
+            origin, products.Count, products.Count(product => product.Price is null), rows[^1], rows[..^1])
+        {
+            OtherShare = 1 - (1 / factor),
+        };
     }
 
     /// <summary>Returns the expected units of each selected product in the given periods.</summary>

@@ -98,7 +98,8 @@ internal sealed partial class ForecastJob(
             products += await SaveAsync(run.RunId, origin, groups, cancellation);
         }
 
-        await estimates.SaveAsync(learnt.Known.Growth, learnt.Known.Demand?.Service, cancellation);
+        await estimates.SaveAsync(
+            learnt.Known.Growth, learnt.Known.Demand?.Service, learnt.Known.WholeShopFactor, cancellation);
         await forecasts.FinishRunAsync(run.RunId, origin, cancellation);
         await accuracy.CompareAsync(origin, cancellation);
         if (await accuracy.FindDropAsync(run.RunId, origin, cancellation) is { } drop)

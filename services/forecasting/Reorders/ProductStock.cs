@@ -87,8 +87,8 @@ internal sealed record ProductStock
     /// <summary>Returns the product with the projection that follows from its other properties.</summary>
     public ProductStock WithProjection(ForecastingOptions options, int? leadTimeDays = null)
     {
-        var policy = new OrderTerms(options, Supply, null) { EconomicDays = Outlook?.EconomicDays }
-            .GetPolicy(Today.AddDays(-1), leadTimeDays);
+        var terms = new OrderTerms(options, Supply, null) { EconomicDays = Outlook?.EconomicDays };
+        var policy = terms.GetPolicy(Today.AddDays(-1), leadTimeDays);
         var lastArrival = Calendar.GetArrival(DemandOutlook.YearDays, policy.LeadTime);
         var days = lastArrival + policy.LeadTime + policy.ReviewPeriod + policy.CoverPeriods + MaxDaysEarly;
         return this with
@@ -105,9 +105,7 @@ internal sealed record ProductStock
                 FixedQuantity = Supply?.OrderQuantity,
                 SaleDays = new[] { SoldUntil, Supply?.LastDay }.Min()?.DayNumber - Today.DayNumber + 1,
                 CanOrder = IsStocked && IsRestocked && !IsBought && !IsCleared,
-                MaxDaysEarly = Supply is null or { ServiceLevel: null, Policy: null or "order_up_to" }
-                    ? MaxDaysEarly + (int)(2 * policy.LeadTimeDeviation)
-                    : null,
+                MaxDaysEarly = terms.HasOwnTarget ? null : MaxDaysEarly + (int)(2 * policy.LeadTimeDeviation),
             },
         };
     }

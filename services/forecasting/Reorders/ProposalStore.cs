@@ -32,6 +32,7 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
                    case when order_id is not null then {PurchaseOrderStore.State} end as order_state,
                    coalesce(projected.back_orders, 0) as back_orders, runs_out_on, order_by, units_lost, bridges_until,
                    expected_demand, expected_returns, order_on, revised_on, withdrawn_because,
+                   coalesce(safety_stock_limited, false) as safety_stock_limited,
                    group_id as "group", coalesce(group_name, group_id) as group_name,
                    (select string_agg(value, ' / ' order by key) from jsonb_each_text(options)) as variant,
                    case when state = 'open' then {RevenueAtRisk} end as revenue_at_risk,

@@ -17,7 +17,7 @@ internal static class ProposalWriter
 
     private const string Projected = """
         back_orders, runs_out_on, order_by, units_lost, bridges_until, expected_demand, expected_returns, order_on,
-        revised_on
+        safety_stock_limited, revised_on
         """;
 
     // A proposal that was withdrawn earlier on the same day is reopened.
@@ -63,6 +63,7 @@ internal static class ProposalWriter
             one.UnderWay,
             one.Late,
             one.SafetyStock,
+            one.SafetyStockLimited,
             one.ReorderPoint,
             one.OrderUpTo,
             one.LeadTimeDays,

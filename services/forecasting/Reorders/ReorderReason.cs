@@ -30,6 +30,9 @@ internal static class ReorderReason
         var orderDay = proposal.OrderOn is { } next && next > proposal.RevisedOn
             ? $" The supplier next takes orders on {Day(next, proposal)}."
             : "";
+        var limit = proposal.SafetyStockLimited
+            ? " The safety stock is limited because it sells slowly; set its own service level to keep more."
+            : "";
         var late = proposal.Late switch
         {
             0 => "",
@@ -38,7 +41,7 @@ internal static class ReorderReason
         };
         return $"{char.ToUpperInvariant(position[0])}{position[1..]}{owed}; "
             + $"{Count(expected)} expected to sell {Until(proposal)}{returns}{reserve}."
-            + RunsOut(proposal) + gap + Lasts(proposal) + orderDay + late;
+            + RunsOut(proposal) + gap + Lasts(proposal) + orderDay + late + limit;
     }
 
     private static string RunsOut(ReorderProposal proposal) => proposal switch

@@ -93,6 +93,7 @@ internal sealed class StockReview(ProductStock product)
             UnderWay = product.OnOrder,
             Late = product.LateUnits,
             SafetyStock = Order.Levels.SafetyStock,
+            SafetyStockLimited = Order.Levels.IsLimited,
             ReorderPoint = Order.Levels.ReorderPoint,
             OrderUpTo = Order.Levels.OrderUpTo,
             LeadTimeDays = policy.LeadTime,

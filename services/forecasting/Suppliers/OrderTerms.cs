@@ -12,8 +12,15 @@ internal sealed record OrderTerms(ForecastingOptions Options, ProductSupply? Sup
     /// <summary>The maximum lead time, and the maximum cover.</summary>
     public const int MaxDays = 365;
 
+    /// <summary>The max days of demand in a safety stock, unless the terms ask for more.</summary>
+    public const int MaxSafetyDays = 42;
+
     /// <summary>The economic order quantity in days of demand, or null if it cannot be computed.</summary>
     public int? EconomicDays { get; init; }
+
+    /// <summary>Whether someone has asked for a service level or a policy, which no limit may undo.</summary>
+    public bool HasOwnTarget => Options.ServiceLevel > ForecastingOptions.UsualLevel
+        || Supply is not (null or { ServiceLevel: null, Policy: null or "order_up_to" });
 
     /// <summary>Returns the days to forecast, so that every order of the coming year can be planned.</summary>
     /// <param name="policy">The product's policy.</param>
@@ -46,6 +53,7 @@ internal sealed record OrderTerms(ForecastingOptions Options, ProductSupply? Sup
             ReviewPeriod = review,
             CoverPeriods = lastDay is null ? cover : 0,
             ServiceLevel = Supply?.ServiceLevel ?? Options.ServiceLevel,
+            MaxSafetyPeriods = HasOwnTarget ? null : MaxSafetyDays + (int)(2 * (Supply?.LeadTimeDeviation ?? 0)),
         };
     }
 

@@ -53,7 +53,7 @@ internal sealed class GroupDemand
 
         Shares = Normalize(
             SizeCurve.Fit(Variants, value => inherited.Refine(curves.Find(Category, value), value)), origin);
-        History = Merge(lead, shop);
+        History = Merge(lead, shop, start);
     }
 
     public VariantDays[] Variants { get; }
@@ -66,10 +66,10 @@ internal sealed class GroupDemand
     /// <summary>The group as one product, as if all of it had been in stock at today's list prices.</summary>
     public ProductHistory History { get; }
 
-    public bool HasSales => History.Sales.Days.Length > 0;
+    public bool HasSales => History.Series.Units.Any(units => units > 0);
 
     /// <summary>Replaces the variants of each group, which must be adjacent, by the group's history.</summary>
-    /// <param name="products">Products that have sales.</param>
+    /// <param name="products">The products. Those without sales count only for their group's curve.</param>
     /// <param name="shop">The shop's daily data.</param>
     /// <param name="prices">The response of demand to price.</param>
     /// <param name="curves">Learns from each group, unless it is null.</param>
@@ -81,29 +81,34 @@ internal sealed class GroupDemand
         {
             if (members is [var open, ..] && (open.Group is null || open.Group != product.Group))
             {
-                yield return Close();
+                if (Close() is { } merged)
+                {
+                    yield return merged;
+                }
+
                 members = [];
             }
 
             members.Add(product);
         }
 
-        if (members.Count > 0)
+        if (Close() is { } last)
         {
-            yield return Close();
+            yield return last;
         }
 
-        ProductHistory Close()
+        ProductHistory? Close()
         {
-            if (members.Count == 1)
+            var sold = members.Find(one => one.Series.Days.Length > 0);
+            if (sold is null || members.Count == 1)
             {
-                return members[0];
+                return sold;
             }
 
             var lastDay = members.Max(one => one.Series.Days.LastOrDefault());
             var group = new GroupDemand(members, shop, prices, new CategoryCurves(), lastDay);
             curves?.Add(group);
-            return group.HasSales ? group.History : members[0];
+            return group.HasSales ? group.History : sold;
         }
     }
 
@@ -128,8 +133,9 @@ internal sealed class GroupDemand
     // A group that is no longer sold consists of the variants of its last half year.
     private VariantShare[] Normalize(VariantShare[] shares, DateOnly origin)
     {
-        var end = Variants.Max(variant => variant.Product.EndOfSale);
+        var end = Variants.Where(variant => !variant.WasNeverStocked).Max(variant => variant.Product.EndOfSale);
         var since = end > origin ? origin.DayNumber : end.DayNumber - RecentDays;
+        shares = [.. shares.Select((one, at) => Variants[at].WasNeverStocked ? default : one)];
         var total = shares.Where((_, at) => Variants[at].Product.EndOfSale.DayNumber > since).Sum(one => one.Share);
         return Array.ConvertAll(shares, one => one with { Share = one.Share / total });
     }
@@ -147,7 +153,7 @@ internal sealed class GroupDemand
         return orders > 0 ? sum / orders : 1;
     }
 
-    private ProductHistory Merge(ProductHistory lead, ShopDays shop)
+    private ProductHistory Merge(ProductHistory lead, ShopDays shop, DateOnly? start)
     {
         var coverage = SizeCurve.GetCoverage(Variants, Shares);
         var least = MinCoverage * Math.Min(1, GetUsualCoverage(coverage));
@@ -156,14 +162,17 @@ internal sealed class GroupDemand
         var (units, orders) = (Sum(variant => variant.Units), Sum(variant => variant.Orders));
         var (series, places) = StockedDays.Filter(units, unknown);
         var days = Array.ConvertAll(places, day => _days[day]);
-        var sold = Array.FindAll(places, day => units[day] > 0);
+        VariantDays[] all = [.. Variants, .. _unassigned];
+        int[] sold = [.. Enumerable.Range(0, _days.Length).Where(day => all.Any(one => one.Units[day] > 0))];
+        var earliest = all.Select(one => one.Product).MinBy(one => one.Series.Days.FirstOrDefault(DateOnly.MaxValue));
         SalesSoFar[] today = [.. Variants.Select(variant => variant.Product.Today).OfType<SalesSoFar>()];
         return new ProductHistory(
             ProductSales.None(lead.Group ?? lead.Sales.ProductId) with
             {
                 Days = Array.ConvertAll(sold, day => _days[day]),
-                Units = Array.ConvertAll(sold, day => (long)Math.Max(1, Math.Round(units[day]))),
-                Orders = Array.ConvertAll(sold, day => (long)Math.Max(1, Math.Round(orders[day]))),
+                Units = Array.ConvertAll(sold, day => (long)all.Sum(one => one.Units[day])),
+                Orders = Array.ConvertAll(sold, day => (long)all.Sum(one => one.Orders[day])),
+                UnitsSetAside = int.CreateSaturating(all.Sum(one => (long)one.Product.Sales.UnitsSetAside)),
             },
             new DemandSeries(
                 series,
@@ -178,6 +187,7 @@ internal sealed class GroupDemand
             [])
         {
             Group = lead.Group,
+            FirstDay = start ?? earliest!.OnSaleFrom,
             IsMerged = true,
             IsRetired = Variants.All(variant => variant.Product.IsRetired),
             Today = today is [] ? null : new SalesSoFar(today.Sum(one => one.Units), today.Sum(one => one.Orders)),

@@ -20,6 +20,9 @@ internal sealed record VariantDays(ProductHistory Product, double[] Units, doubl
     private const double MinChanceOfPause = 0.001;
     private const int MinPauseDays = 4;
 
+    /// <summary>Whether it is a size or colour that the catalogue names, but that the shop has never had.</summary>
+    public bool WasNeverStocked { get; private set; }
+
     /// <summary>Aligns the variants of a group.</summary>
     /// <param name="products">The variants.</param>
     /// <param name="days">Consecutive days.</param>
@@ -30,7 +33,8 @@ internal sealed record VariantDays(ProductHistory Product, double[] Units, doubl
     {
         VariantDays[] variants = [.. products.Select(product => Align(product, days))];
         double[] orders = [.. days.Select((_, day) => variants.Sum(variant => variant.Orders[day]))];
-        var firstListed = orders.Any(count => count > 0) ? products.Min(one => one.ListedOn) : DateOnly.MinValue;
+        var hasSold = orders.Any(count => count > 0);
+        var firstListed = hasSold ? products.Min(one => one.ListedOn) : DateOnly.MinValue;
         foreach (var variant in variants)
         {
             var product = variant.Product;
@@ -38,7 +42,9 @@ internal sealed record VariantDays(ProductHistory Product, double[] Units, doubl
 
             // Variants that arrived with a selling group's first catalogue may be much older than that.
             var listed = product.FirstDay ?? (product.ListedOn > firstListed ? product.ListedOn : null);
-            if (listed is not null || !variant.HasStartedLate(orders))
+            variant.WasNeverStocked = hasSold && listed is null && product is { Sales.Days: [], Launch: null }
+                && product.StockOuts.Any(gap => gap is { FirstReport: not null, Back: null });
+            if (!variant.WasNeverStocked && (listed is not null || !variant.HasStartedLate(orders)))
             {
                 variant.ExposeBeforeFirstSale(days, listed);
             }
@@ -96,7 +102,7 @@ internal sealed record VariantDays(ProductHistory Product, double[] Units, doubl
     {
         var first = Array.IndexOf(Exposure, 1);
         var after = groupOrders.Where((_, day) => Exposure[day] > 0).Sum();
-        return first > 0 && Math.Pow(after / (after + groupOrders[..first].Sum()), Orders.Sum()) < MinChanceOfWait;
+        return first > 0 && Math.Pow(after / (after + groupOrders[..first].Sum()), Orders.Sum() - 1) < MinChanceOfWait;
     }
 
     private void ExposeBeforeFirstSale(DateOnly[] days, DateOnly? listed)

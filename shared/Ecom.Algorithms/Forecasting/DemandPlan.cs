@@ -13,4 +13,13 @@ public sealed record DemandPlan(SelectedForecast Selected, DemandOutlook Outlook
 }
 
 /// <summary>The expected total demand over several days, with its 80% and 95% intervals.</summary>
-public sealed record TotalForecast(double Expected, double Low80, double High80, double Low95, double High95);
+public sealed record TotalForecast(double Expected, double Low80, double High80, double Low95, double High95)
+{
+    /// <summary>Returns a multiple of the total. Its intervals stay whole units.</summary>
+    public TotalForecast Times(double factor) => factor == 1 ? this : new(
+        factor * Expected,
+        Math.Floor(factor * Low80),
+        Math.Ceiling(factor * High80),
+        Math.Floor(factor * Low95),
+        Math.Ceiling(factor * High95));
+}

@@ -13,9 +13,6 @@ public sealed class DemandPlanner(int horizon, int origins)
     // A shorter stop of sales is more likely a stock-out than the end of demand.
     private const int MinStopDays = 14;
 
-    // A smaller back-test improvement over the mean does not carry over to the future.
-    private const double MinImprovement = 0.2;
-
     /// <summary>The baseline that all other methods are compared with.</summary>
     public static RecentMean Mean { get; } = new(Week, 56, 112, 182) { CapOneSeasonIn = 8 };
 
@@ -26,8 +23,7 @@ public sealed class DemandPlanner(int horizon, int origins)
     /// The demand multiplier of each day of the outlook, which can be longer than the horizon; null for none.
     /// </param>
     /// <param name="method">
-    /// One of <see cref="DemandMethods.Names"/>. Back-tests select the method if this is null or names an unavailable
-    /// trained method.
+    /// One of <see cref="DemandMethods.Names"/>. If it is null or unavailable, the learnt method or the mean is used.
     /// </param>
     /// <param name="today">The sales so far on the first forecast day; null if there are none.</param>
     /// <param name="volatility">How much levels change in the shop; null if that is unknown.</param>
@@ -45,7 +41,7 @@ public sealed class DemandPlanner(int horizon, int origins)
         (product, var changes) = SalesGaps.Remove(
             method is null ? product.TakeLast(Math.Max(Year, BacktestDays + (Year / 2))) : product);
         var (series, closed) = (product.Units, ClosedWeekdays.Find(product));
-        var usual = Choose(product, learnt?.Invoke(product), method);
+        var usual = Forecast(product, learnt?.Invoke(product), method);
         var uncertainty = new DemandUncertainty(product, series.Length);
         var shift = new LevelShiftSearch(product, closed).Find(uncertainty.Dispersion);
         var isPaused = changes is [.., { Kind: DemandChangeKind.Stopped, Days: < MinStopDays }];
@@ -89,18 +85,14 @@ public sealed class DemandPlanner(int horizon, int origins)
         _ => [.. gaps, shift],
     };
 
-    private SelectedForecast Choose(DemandHistory product, IForecaster? learnt, string? name)
+    // One product's past is too short to choose a method, so the mean is only shown beside the one that is used.
+    private SelectedForecast Forecast(DemandHistory product, IForecaster? learnt, string? name)
     {
-        var all = new DemandMethods(horizon, BacktestDays);
-        var wanted = name is null ? null : name == learnt?.Name ? learnt : all.Find(name, product.Units);
+        var pinned = name is null ? null
+            : name == learnt?.Name ? learnt
+            : new DemandMethods(horizon, BacktestDays).Find(name, product.Units);
+        IForecaster[] methods = pinned is not null ? [pinned] : learnt is not null ? [learnt, Mean] : [Mean];
         var options = new BacktestOptions { Horizon = horizon, Season = Week, Origins = origins };
-        return (wanted, learnt) switch
-        {
-            (not null, _) => MethodSelection.Choose([wanted], product.Units, options),
-
-            // One product's past is too short to overrule the whole shop's, so the mean is only shown beside it.
-            (_, ShopShare) => MethodSelection.Choose([learnt, Mean], product.Units, options, minImprovement: 1),
-            _ => MethodSelection.Choose(all.GetCandidates(product, learnt), product.Units, options, MinImprovement),
-        };
+        return MethodSelection.Choose(methods, product.Units, options, minImprovement: 1);
     }
 }

@@ -65,7 +65,7 @@ internal sealed class DemandUncertainty(DemandHistory product, int days)
     // Differences between neighbouring days ignore changes of level, and those between weeks ignore weekdays.
     private static double GetDispersion(DemandHistory product, int days)
     {
-        var units = product.Units;
+        var units = WithoutLargestDay(product.Units[..days]);
         double At(int lag)
         {
             var (squares, sum) = (0.0, 0.0);
@@ -82,5 +82,19 @@ internal sealed class DemandUncertainty(DemandHistory product, int days)
 
         // A short constant history is not evidence of certainty.
         return Math.Max(days < 4 * Week ? At(1) : Math.Min(At(1), At(Week)), 1 - ((double)days / NewDays));
+    }
+
+    // One large order says nothing about the next, so the largest day counts as the second largest.
+    private static double[] WithoutLargestDay(double[] units)
+    {
+        var recent = units.AsSpan(Math.Max(0, units.Length - DispersionDays));
+        if (recent.Length > 1)
+        {
+            ref var largest = ref recent[TensorPrimitives.IndexOfMax<double>(recent)];
+            largest = 0;
+            largest = TensorPrimitives.Max<double>(recent);
+        }
+
+        return units;
     }
 }

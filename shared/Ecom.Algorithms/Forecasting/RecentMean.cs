@@ -5,14 +5,14 @@ namespace Ecom.Algorithms.Forecasting;
 /// <summary>The demand baseline: the mean of recent periods, with a seasonal profile.</summary>
 /// <remarks>
 /// Several windows are averaged, because a short one adapts quickly and a long one is more stable. A shorter history is
-/// used in full. The profile comes from the longest window, is shrunk towards flat when there are few seasons, and
+/// used in full. The profile comes from the longest window, counts as far as it rests on many periods with sales, and
 /// preserves each season's total.
 /// </remarks>
 /// <param name="season">Periods of a season, at least 1 (1: none).</param>
 /// <param name="windows">Periods of each window, at least 1, the longest last.</param>
 public sealed class RecentMean(int season, params int[] windows) : IForecaster
 {
-    // The number of flat pseudo-seasons added to the observed ones.
+    // The prior profile is worth this many seasons with sales in every period.
     private const int PriorSeasons = 4;
 
     /// <summary>
@@ -32,14 +32,16 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
     /// <param name="mean">The deseasonalised expected value per period.</param>
     /// <param name="history">The series, oldest first, from which the profile is estimated.</param>
     /// <param name="horizon">Periods ahead.</param>
-    public double[] ApplySeason(double mean, ReadOnlySpan<double> history, int horizon)
+    /// <param name="prior">A broader series of the same periods, whose profile replaces the flat prior.</param>
+    public double[] ApplySeason(
+        double mean, ReadOnlySpan<double> history, int horizon, ReadOnlySpan<double> prior = default)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(season, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(horizon);
         var forecast = new double[horizon];
         if (mean > 0)
         {
-            var shape = ComputeShape(Last(history, windows[^1]));
+            var shape = ComputeShape(history, prior.IsEmpty ? null : ComputeShape(prior, null));
             for (var step = 0; step < horizon; step++)
             {
                 forecast[step] = mean * shape[step % season];
@@ -77,27 +79,28 @@ public sealed class RecentMean(int season, params int[] windows) : IForecaster
             totals[ago] = TensorPrimitives.Sum(recent.Slice(recent.Length - ((ago + 1) * season), season));
         }
 
+        // A slow seller's few sales are not exceptions, so the limit is at least its smallest season with sales.
         Array.Sort(totals);
-        totals.AsSpan(totals.Length - cut).Fill(totals[^(cut + 1)]);
+        TensorPrimitives.Min(totals, Math.Max(totals[^(cut + 1)], Array.Find(totals, total => total > 0)), totals);
         return Mean(totals) / season;
     }
 
     // Factors with mean 1, starting at the period after the history. Only complete seasons are used.
-    private double[] ComputeShape(ReadOnlySpan<double> recent)
+    private double[] ComputeShape(ReadOnlySpan<double> history, double[]? prior)
     {
         var shape = new double[season];
-        var seasons = recent.Length / season;
-        var complete = Last(recent, seasons * season);
-        var mean = Mean(complete);
+        var complete = Last(history, Math.Min(history.Length, windows[^1]) / season * season);
+        var (total, periodsWithSales) = (Mean(complete) * complete.Length, complete.Length - complete.Count(0));
+        var weight = (double)periodsWithSales / (periodsWithSales + (PriorSeasons * season));
         for (var phase = 0; phase < season; phase++)
         {
-            var sum = PriorSeasons * mean;
+            var sum = 0.0;
             for (var at = phase; at < complete.Length; at += season)
             {
                 sum += Math.Max(0, complete[at]);
             }
 
-            shape[phase] = mean > 0 ? sum / (seasons + PriorSeasons) / mean : 1;
+            shape[phase] = total > 0 ? double.Lerp(prior?[phase] ?? 1, season * sum / total, weight) : 1;
         }
 
         return shape;

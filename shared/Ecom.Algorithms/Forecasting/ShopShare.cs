@@ -11,9 +11,8 @@ namespace Ecom.Algorithms.Forecasting;
 /// order.
 /// </remarks>
 /// <param name="product">The product. A forecast from an earlier day uses nothing that came later.</param>
-/// <param name="sizes">Units per order in the whole shop.</param>
 /// <param name="memory">The decay used for the share.</param>
-public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, ExponentialDecay memory) : IForecaster
+public sealed class ShopShare(DemandHistory product, ExponentialDecay memory) : IForecaster
 {
     // A day's units per order are capped at this multiple of the usual size.
     private const double MaxSizeRatio = 3;
@@ -31,7 +30,7 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Expone
 
     /// <inheritdoc/>
     public double[] Forecast(ReadOnlySpan<double> history, int horizon) =>
-        DemandPlanner.Mean.ApplySeason(Level(history.Length), history, horizon);
+        DemandPlanner.Mean.ApplySeason(Level(history.Length), history, horizon, product.Shop.AsSpan(0, history.Length));
 
     /// <summary>Expected units of a coming day, whatever its weekday.</summary>
     /// <param name="days">Days of the history that are known.</param>
@@ -60,9 +59,7 @@ public sealed class ShopShare(DemandHistory product, ShopOrderSize sizes, Expone
         Span<double> cut = stackalloc double[Math.Min(days, ExponentialDecay.Days)];
         TensorPrimitives.Multiply(Last(product.Orders, days), MaxSizeRatio * units / orders, cut);
         TensorPrimitives.Min(cut, Last(product.Units, days), cut);
-        return _sizeDecay.Sum(cut) is > 0 and var usual
-            ? sizes.Pool(usual / orders, TensorPrimitives.Sum(Last(product.Orders, days)))
-            : 0;
+        return _sizeDecay.Sum(cut) / orders;
     }
 
     // Days without orders are handled separately, so that a week's closure does not halve the forecast.

@@ -76,7 +76,8 @@ internal sealed class ReorderRule(StockProjection product)
             Quantity = int.CreateSaturating(packs * product.PackSize),
         };
 
-        StockPolicy GetLevels() => new(safety, GetLevel(untilNext), GetLevel(untilEnd));
+        StockPolicy GetLevels() =>
+            new(safety, GetLevel(untilNext), GetLevel(untilEnd)) { IsLimited = gross.IsLimited };
 
         double GetLevel(double afterArrival) => Math.Max(0, Math.Round(untilArrival + afterArrival + safety, 6));
     }

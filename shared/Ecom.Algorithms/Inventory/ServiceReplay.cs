@@ -37,7 +37,12 @@ public static class ServiceReplay
         foreach (var product in products.Where((_, at) => at % every == 0))
         {
             DemandOutlook[] weeks = [.. Forecast(product, getMethod(product), volatility, policy)];
-            Array.ForEach(trials, trial => trial.Add(product, weeks));
+
+            // More safety stock for the others would not make up for a slow seller that is at its limit.
+            if (!weeks.Any(week => StockTargets.Compute(week, policy).IsLimited))
+            {
+                Array.ForEach(trials, trial => trial.Add(product, weeks));
+            }
         }
 
         if (trials[0].Deliveries < MinDeliveries)
@@ -57,10 +62,11 @@ public static class ServiceReplay
     {
         var length = product.Units.Length;
         var weeks = Math.Min(Weeks + (policy.LeadTime / Week), (length - MinHistoryDays) / Week);
+        var ahead = Math.Max(policy.ProtectionPeriods + policy.CoverPeriods, policy.MaxSafetyPeriods ?? 0);
         for (var known = length - (weeks * Week); known < length; known += Week)
         {
             var level = method.Forecast(product.Units.AsSpan(0, known), Week).Average();
-            var days = Enumerable.Range(known, policy.ProtectionPeriods + policy.CoverPeriods + Week);
+            var days = Enumerable.Range(known, ahead + Week);
             yield return new DemandUncertainty(product, known).Estimate(level, volatility) with
             {
                 Units = [.. days.Select(day => (float)(level * product.FactorOn(Math.Min(day, length - 1))))],

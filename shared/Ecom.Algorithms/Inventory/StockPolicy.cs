@@ -24,6 +24,12 @@ public sealed record StockPolicyOptions
     public double ServiceLevel { get; init; } = 0.95;
 
     /// <summary>
+    /// The periods of demand that the safety stock may not exceed, or null to reach the service level at any cost. A
+    /// longer lead time raises the limit, and a product that is ordered only once has none.
+    /// </summary>
+    public int? MaxSafetyPeriods { get; init; }
+
+    /// <summary>
     /// For a product that is ordered only once, the periods until the end of sale, at least 1; otherwise null.
     /// </summary>
     public int? LastPeriod { get; init; }
@@ -41,6 +47,9 @@ public sealed record StockPolicyOptions
 /// <param name="OrderUpTo">The target inventory position after an order.</param>
 public sealed record StockPolicy(double SafetyStock, double ReorderPoint, double OrderUpTo)
 {
+    /// <summary>Whether the safety stock is at its limit, and so lower than the service level needs.</summary>
+    public bool IsLimited { get; init; }
+
     /// <summary>
     /// Returns the units to order now: 0 above the reorder point, otherwise the gap to the order-up-to level.
     /// </summary>

@@ -41,7 +41,14 @@ public static class StockTargets
         var variance = (outlook.Dispersion * mean) + (late * late)
             + (expected * expected * level / (1 + (level / MaxLevelVariance)));
         var point = Math.Max(expected, NegativeBinomial.Quantile(mean, variance, GetNominalLevel(outlook, options)));
-        return new StockPolicy(point - expected, point, point + outlook.Sum(day + days, options.CoverPeriods));
+        var max = isReordered && options.MaxSafetyPeriods is { } limit
+            ? expected + outlook.Sum(day, Math.Max(limit, days))
+            : double.MaxValue;
+        (point, var isLimited) = (Math.Min(point, max), point > max);
+        return new StockPolicy(point - expected, point, point + outlook.Sum(day + days, options.CoverPeriods))
+        {
+            IsLimited = isLimited,
+        };
     }
 
     // Real demand has a longer tail than the distribution, so a higher quantile gives the level that was asked for.

@@ -46,6 +46,23 @@ public sealed class GrowthEstimator
         }
     }
 
+    /// <summary>Measures the growth of the shop's total, which includes changes of its range, month by month.</summary>
+    /// <param name="traffic">The shop's order lines, or their size, on each past day of the calendar.</param>
+    /// <returns>Null if too few months can be compared.</returns>
+    public static MeasuredGrowth? FitTotal(Tally[] traffic)
+    {
+        const int Month = 4 * Week;
+        ArgumentNullException.ThrowIfNull(traffic);
+        double GetUnits(int end) => end < Month ? 0 : Month * traffic.Total(end - Month, end).Rate;
+        var estimator = new GrowthEstimator();
+        estimator._products.AddRange(
+            from ago in Enumerable.Range(0, ComparedDays / Month)
+            let end = traffic.Length - (ago * Month)
+            where GetUnits(end) > 0 && GetUnits(end - YearDays) > 0
+            select (GetUnits(end), GetUnits(end - YearDays)));
+        return estimator.Fit();
+    }
+
     /// <returns>Null if too few products can be compared.</returns>
     public MeasuredGrowth? Fit()
     {

@@ -26,10 +26,17 @@ public sealed class LastYear
     // The daily level that stands for none, so that a recovery from it has a size.
     private const double MinLevel = 0.001;
 
+    // A product that has missed this many orders has stopped at once instead of fading.
+    private const double MinMissedOrders = 14;
+    private const int MaxStopDays = 16 * Week;
+    private const double ChanceOfResuming = 0.5;
+
     private readonly double[] _levels;
     private readonly double _maxReturn;
+    private readonly double _resumed;
 
-    private LastYear(double[] levels, double maxReturn) => (_levels, _maxReturn) = (levels, maxReturn);
+    private LastYear(double[] levels, double maxReturn, double resumed) =>
+        (_levels, _maxReturn, _resumed) = (levels, maxReturn, resumed);
 
     /// <param name="sales">Each past day of the calendar.</param>
     /// <param name="traffic">The shop's order lines on the same days.</param>
@@ -56,7 +63,8 @@ public sealed class LastYear
         var usualReturn = Math.Min(MaxUsualReturn, 1 + (UsualChanges * Math.Sqrt(levelVariance)));
         return new(
             [.. year.Select((_, day) => year.Total(day - NearbyDays, day + NearbyDays + 1).Plus(prior).Rate)],
-            Math.Max(GetLargestRecovery(days.InBlocks(Week), noise), usualReturn));
+            Math.Max(GetLargestRecovery(days.InBlocks(Week), noise), usualReturn),
+            GetResumedLevel(days, noise));
     }
 
     /// <summary>Moves the level of a coming day towards that of a year before.</summary>
@@ -65,9 +73,17 @@ public sealed class LastYear
     /// <param name="distance">The days since the blend began.</param>
     internal double Blend(double level, int day, int distance)
     {
-        var max = (_maxReturn * (level + MinLevel)) - MinLevel;
+        var max = Math.Max(_resumed, (_maxReturn * (level + MinLevel)) - MinLevel);
         var reachable = Math.Max(level / _maxReturn, Math.Min(max, _levels[day % YearDays]));
         return double.Lerp(level, reachable, MaxWeight * (1 - Math.Exp(-distance / TransitionDays)));
+    }
+
+    // A sudden stop is as likely a stock-out that nobody reported as the end of the product.
+    private static double GetResumedLevel(Tally[] days, double noise)
+    {
+        var end = Array.FindLastIndex(days, day => day.Units > 0) + 1;
+        var (level, pause) = (days.Total(end - MinPauseDays, end).Rate, days.Length - end);
+        return pause <= MaxStopDays && level * pause / noise >= MinMissedOrders ? ChanceOfResuming * level : 0;
     }
 
     // A launch, a single peak or a decline does not repeat. A level that has come back from a low may do so again.

@@ -61,7 +61,7 @@ public sealed record Accuracy
 /// <summary>A comparison of all forecasting methods on one product.</summary>
 /// <param name="ProductId">The product.</param>
 /// <param name="Origin">The last complete day of sales that the forecasts use.</param>
-/// <param name="Automatic">The method that back-tests choose.</param>
+/// <param name="Automatic">The method that is used unless one is pinned.</param>
 /// <param name="Fixed">The method that a planner has fixed, or null if there is none.</param>
 /// <param name="Methods">The forecast of each method, lowest error first.</param>
 public sealed record MethodsResponse(

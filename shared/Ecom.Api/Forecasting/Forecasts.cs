@@ -13,7 +13,7 @@ public sealed record ForecastResponse
     /// <summary>The method used: the fixed one, or else the winner of the back-test.</summary>
     public required string Method { get; init; }
 
-    /// <summary>The method that a planner has fixed, or null if back-tests choose it.</summary>
+    /// <summary>The method that a planner has fixed, or null if it is the default one.</summary>
     public string? FixedMethod { get; init; }
 
     /// <summary>The last complete day of sales that the forecast uses.</summary>

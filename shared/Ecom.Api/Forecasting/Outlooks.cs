@@ -7,7 +7,14 @@ namespace Ecom.Api.Forecasting;
 /// <param name="Year">The total of the 52 weeks after the origin.</param>
 /// <param name="Periods">The days, weeks or months, earliest first.</param>
 public sealed record OutlookResponse(
-    DateOnly Origin, int Products, int ProductsWithoutPrice, OutlookPeriod Year, IReadOnlyList<OutlookPeriod> Periods);
+    DateOnly Origin, int Products, int ProductsWithoutPrice, OutlookPeriod Year, IReadOnlyList<OutlookPeriod> Periods)
+{
+    /// <summary>
+    /// The share of the expected units and revenue that is in no product's forecast, because it comes from new products
+    /// and unusually large orders. It is 0 unless the total is that of the whole shop.
+    /// </summary>
+    public double OtherShare { get; init; }
+}
 
 /// <summary>The sales and forecast of a period. One that has begun has both, which add up to its total.</summary>
 /// <param name="FirstDay">The first day.</param>
@@ -82,7 +89,14 @@ public sealed record DemandTotal(
     double High95,
     long? Revenue,
     int ProductsWithoutPrice,
-    long? NetRevenue);
+    long? NetRevenue)
+{
+    /// <summary>
+    /// The share of the expected units and revenue that is in no product's forecast, because it comes from new products
+    /// and unusually large orders. It is 0 unless the total is that of the whole shop.
+    /// </summary>
+    public double OtherShare { get; init; }
+}
 
 /// <summary>The shop's yearly growth. A value of 0.2 means 20% more.</summary>
 /// <param name="Rate">

@@ -93,6 +93,9 @@ public sealed record ReorderProposal
     /// <summary>The returned units on which that period relies.</summary>
     public int? ExpectedReturns { get; init; }
 
+    /// <summary>Whether the safety stock is limited to six weeks of demand, and so misses the service level.</summary>
+    public bool SafetyStockLimited { get; init; }
+
     /// <summary>The first day on which the supplier takes the order.</summary>
     public DateOnly? OrderOn { get; init; }
 

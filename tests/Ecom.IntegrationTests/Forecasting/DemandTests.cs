@@ -19,15 +19,12 @@ public sealed class DemandTests : IAsyncLifetime
     public async Task An_unfinished_day_does_not_count_as_zero_demand()
     {
         await Shop.SellAsync("steady", days: 56, unitsOn: _ => 3);
-        await Shop.SellAsync("new", days: 4, unitsOn: _ => 3);
         await Shop.PublishAsync(Order("today", "other", 1, Shop.Clock.Now.AddHours(-1)));
 
         var steady = await Shop.ForecastAsync("steady", f => f.HistoryDays == 56 && f.Next28Days > 83.5);
-        var fresh = await Shop.ForecastAsync("new", f => f.HistoryDays == 4 && f.Next28Days > 83.5);
 
         Assert.Equal(84, steady.Next28Days, 0.5);
         Assert.Equal(24, steady.ReorderPoint, 0.5);
-        Assert.Equal(84, fresh.Next28Days, 0.5);
         Assert.Equal(DateOnly.FromDateTime(Shop.Clock.Now.Date), steady.Days[0].Day);
     }
 

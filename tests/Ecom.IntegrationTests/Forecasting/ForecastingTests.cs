@@ -33,8 +33,8 @@ public sealed class ForecastingTests : IAsyncLifetime
             Assert.True(day.Expected <= day.High80 && day.High80 <= day.High95);
         });
         Assert.True(forecast.Backtest.Origins > 0);
-        Assert.Equal(4, forecast.OtherBacktests.Count);
-        Assert.All(forecast.OtherBacktests, other => Assert.True(forecast.Backtest.Rmse <= other.Rmse));
+        Assert.Equal("mean", forecast.Backtest.Method);
+        Assert.Empty(forecast.OtherBacktests);
     }
 
     [Fact]

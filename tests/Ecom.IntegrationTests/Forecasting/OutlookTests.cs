@@ -74,6 +74,52 @@ public sealed class OutlookTests
     }
 
     [Fact]
+    public async Task Only_the_total_of_the_whole_shop_allows_for_products_that_have_not_sold_yet()
+    {
+        await using var shop = await StartAsync();
+
+        // Every second day, a new product sells its only two pieces.
+        await ExecuteAsync(shop, $"""
+            insert into products (product_id, version, name, category, active) values ('tea', 1, 'Tea', 'Drinks', true);
+            {Import("tea", 200, "2")} {Import("print", 200, "1")}
+            update order_lines set product_id = 'print-' || (date '2026-11-20' - day) / 2 where product_id = 'print';
+            insert into products (product_id, version, name, active)
+            select distinct product_id, 1, 'Print', false from order_lines on conflict do nothing;
+            """);
+        await shop.ForecastAllAsync();
+        var client = new PlanningClient(shop.Service.CreateClient("read"));
+
+        var (all, drinks) = (await client.GetOutlookAsync(), await client.GetOutlookAsync(category: "Drinks"));
+        var total = (await shop.ReadAsync<JsonElement>("/v1/demand"))[0];
+
+        Assert.Equal(3 * 28, total.GetProperty("units").GetDouble(), 0.1 * 3 * 28);
+        Assert.Equal(all.OtherShare, total.GetProperty("otherShare").GetDouble());
+        Assert.InRange(all.OtherShare, 0.2, 0.4);
+        Assert.Equal(0, drinks.OtherShare);
+        Assert.Equal(drinks.Year.Expected!.Value, (1 - all.OtherShare) * all.Year.Expected!.Value, 0.01);
+    }
+
+    [Fact]
+    public async Task A_proposal_says_that_its_safety_stock_is_limited_until_a_planner_asks_for_a_service_level()
+    {
+        await using var shop = await StartAsync();
+        await ExecuteAsync(shop, Import("vase", 200, "3") + "delete from order_lines where extract(day from day) <> 9");
+        await shop.ForecastAllAsync();
+        await shop.StockAsync("vase", 1);
+        using var ops = shop.Service.CreateClient("ops");
+        using var far = await ops.PutAsJsonAsync("/v1/products/vase/supply", new { leadTimeDays = 21 });
+
+        var limited = (await shop.ReadProposalsAsync(found => found is [{ LeadTimeDays: 21 }]))[0];
+        using var asked = await ops.PutAsJsonAsync(
+            "/v1/products/vase/supply", new { leadTimeDays = 21, serviceLevel = 0.95 });
+        var full = (await shop.ReadProposalsAsync(found => found is [{ SafetyStockLimited: false }]))[0];
+
+        Assert.True(limited.SafetyStockLimited);
+        Assert.Contains("The safety stock is limited", limited.Reason, StringComparison.Ordinal);
+        Assert.True(full.SafetyStock > limited.SafetyStock);
+    }
+
+    [Fact]
     public async Task Missing_history_is_unknown_but_a_low_season_is_zero()
     {
         await using var shop = await StartAsync();

@@ -95,7 +95,7 @@ public sealed class ReorderTests : IAsyncLifetime
         await Shop.PublishAsync(Order("wholesale-2", "lamps", 500, LastDay.AddDays(-1)));
 
         var cards = await Shop.ForecastAsync("cards", f => f.UnitsSetAside == 80_000);
-        var lamps = await Shop.ForecastAsync("lamps", f => f.HistoryDays == 4 && f.Next28Days > 6_000);
+        var lamps = await Shop.ForecastAsync("lamps", f => f.HistoryDays == 4 && f.Next28Days > 900);
 
         Assert.Equal(0, cards.Next28Days);
         Assert.Null(lamps.UnitsSetAside);

@@ -254,6 +254,9 @@ internal sealed record Proposal(
     DateTimeOffset? ExpectedAt = null,
     int ReceivedQuantity = 0,
     string? Supplier = null,
-    string Reason = "");
+    string Reason = "",
+    int LeadTimeDays = 0,
+    double SafetyStock = 0,
+    bool SafetyStockLimited = false);
 
 internal sealed record Run(long RunId, string State, int Products);

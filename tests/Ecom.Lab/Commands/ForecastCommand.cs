@@ -13,8 +13,7 @@ namespace Ecom.Lab.Commands;
 internal static class ForecastCommand
 {
     private static readonly Option<FileInfo?> _sales = File(
-        "--sales", "Order lines as in Online Retail, or daily totals with the columns item, store, day, units and "
-        + "price. The default is a simulated shop.");
+        "--sales", $"{SalesFile.Formats}. The default is a simulated shop.");
 
     private static readonly Option<DateOnly?> _until = new("--until")
     {
@@ -75,7 +74,7 @@ internal static class ForecastCommand
         var command = new Command("forecast", "Forecasts the past as the service does, and compares it with sales.")
         {
             _sales, _until, _origins, _train, _test, _info, _series, _horizon, _season, _methods, _threads, _seed,
-            _scale, _shop, _daysApart, _json,
+            _scale, _shop, _daysApart, SalesFile.Thin, _json,
         };
         command.SetAction((parsed, cancellation) => Task.Run(() => RunAsync(parsed, cancellation), cancellation));
         return command;
@@ -154,7 +153,7 @@ internal static class ForecastCommand
             return ShopDemand.FromSimulation(options, end);
         }
 
-        var shop = ShopDemand.FromFile(sales);
+        var shop = SalesFile.Read(sales, parsed.GetValue(SalesFile.Thin));
         return until is { } day ? shop.Until(day) : shop;
     }
 

@@ -67,7 +67,7 @@ internal static class PricesCommand
 
             var result = parsed.GetValue(series) is { } file
                 ? new EffectsEvaluation(file.Name, columns.GetPlanned(parsed), columns.Read(parsed, file)).Run()
-                : parsed.GetValue(sales) is { } sold ? await EvaluateAsync(ShopDemand.FromFile(sold))
+                : parsed.GetValue(sales) is { } sold ? await EvaluateAsync(SalesFile.Read(sold))
                 : parsed.GetValue(advice) ? new AdviceEvaluation(parsed.GetValue(seed), _lastDay).Run()
                 : new PricesEvaluation(
                     PricedShop.Generate(new PricedShopOptions { Seed = parsed.GetValue(seed) }, _lastDay),

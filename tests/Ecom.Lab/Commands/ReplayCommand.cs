@@ -17,7 +17,7 @@ internal static class ReplayCommand
 
     private static readonly Option<FileInfo?> _sales = new("--sales")
     {
-        Description = "Order lines or daily totals, as for evaluate forecast. The default is a simulated shop.",
+        Description = "A shop's sales, as for evaluate forecast. The default is a simulated shop.",
     };
 
     private static readonly Option<DateOnly?> _until = new("--until")
@@ -71,7 +71,7 @@ internal static class ReplayCommand
         var command = new Command(name, $"Replays a {name} with a {leadTime}-day supplier and all proposals accepted, "
             + "and compares the stock with simple rules at equal fill rate.")
         {
-            _sales, _until, _serviceLevel, _products, _threads, _seed, _json,
+            _sales, SalesFile.Thin, _until, _serviceLevel, _products, _threads, _seed, _json,
         };
         command.SetAction((parsed, cancellation) => Task.Run(() => RunAsync(parsed, cancellation), cancellation));
         return command;
@@ -111,7 +111,7 @@ internal static class ReplayCommand
             return simulate(parsed.GetValue(_seed), until ?? yesterday);
         }
 
-        var shop = ShopDemand.FromFile(sales).WithoutBulk();
+        var shop = SalesFile.Read(sales, parsed.GetValue(SalesFile.Thin)).WithoutBulk();
         return until is { } day ? shop.Until(day) : shop;
     }
 }

@@ -67,11 +67,12 @@ public sealed class AssortmentForecasterTests
     [Fact]
     public void A_first_report_of_no_stock_gives_no_demand_to_a_size_that_never_sold()
     {
+        static int Once(int back) => back == 9 ? 1 : 0;
         var unsold = Sell("XL", _ => 0) with { StockOuts = [new StockOut { ProductId = "XL", Reported = _origin }] };
 
-        var forecasts = Forecast([Sell("S", _ => 2), Sell("M", _ => 6), unsold]);
+        var forecasts = Forecast([Sell("S", Once), Sell("M", Once), unsold]);
 
-        Assert.InRange(forecasts[2].Next28Days, 0, 1);
+        Assert.Equal([0.5, 0.5, 0], forecasts.Select(one => Math.Round(one.GroupShare!.Value, 1)));
     }
 
     [Fact]

@@ -81,7 +81,11 @@ public sealed class OddProductsTests
         var tree = Sell("tree") with { Sales = sales, Series = series };
         var known = await SharedModels.LearnAsync(
             Enumerable.Repeat(tree, 4).ToAsyncEnumerable, shop, _origin, new(), default);
-        var star = Sell("star") with { Series = new([2], [2], [2], [_origin.AddDays(1)]) };
+        var star = Sell("star") with
+        {
+            FirstDay = _origin.AddDays(1),
+            Series = new([2], [2], [2], [_origin.AddDays(1)]),
+        };
 
         var forecast = _single.Forecast(star, shop, known, _origin, _now);
 

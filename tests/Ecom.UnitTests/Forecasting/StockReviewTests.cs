@@ -22,16 +22,16 @@ public sealed class StockReviewTests
         Assert.Equal((state, cover), (review.State, review.DaysOfCover));
     }
 
-    // The one unit in stock lasts 100 days, and is below the safety stock.
+    // The three units in stock last 150 days, and are below the safety stock.
     [Theory]
-    [InlineData(39, 61, "healthy")]
-    [InlineData(40, 60, "low")]
-    [InlineData(120, -20, "low")]
+    [InlineData(89, 61, "healthy")]
+    [InlineData(90, 60, "low")]
+    [InlineData(170, -20, "low")]
     public void An_order_is_not_due_while_its_last_day_is_over_60_days_away(int leadTime, int lastDay, string state)
     {
-        var review = Review(Create(1, _ => 0.01f) with { Supply = _terms with { LeadTimeDays = leadTime } });
+        var review = Review(Create(3, _ => 0.02f) with { Supply = _terms with { LeadTimeDays = leadTime } });
 
-        Assert.True(review.Order.Levels.ReorderPoint >= 1);
+        Assert.True(review.Order.Levels.ReorderPoint >= 3);
         Assert.Equal((_today.AddDays(lastDay), state, state == "low"), (review.OrderBy, review.State, review.IsDue));
         Assert.Equal(Math.Max(0, lastDay - 60), review.Product.Projection.Plan(365).Orders[0].Day);
     }
@@ -47,6 +47,24 @@ public sealed class StockReviewTests
         ];
 
         Assert.All(terms, own => Assert.True(Review(Create(1, _ => 0.01f) with { Supply = own }).IsDue));
+    }
+
+    // Its orders of about five units come every 100 days.
+    [Theory]
+    [InlineData(null, 7, 2.1)]
+    [InlineData(null, 90, 4.55)]
+    [InlineData(0.95, 7, null)]
+    public void A_slow_seller_keeps_six_weeks_or_its_lead_time_as_safety_stock_unless_a_planner_asks_for_more(
+        double? serviceLevel, int leadTime, double? limit)
+    {
+        var product = Create(0, _ => 0.05f, dispersion: 10);
+        var terms = _terms with { ServiceLevel = serviceLevel, LeadTimeDays = leadTime };
+
+        var proposal = Review(product with { Supply = terms }).ToProposal(default, default);
+
+        Assert.InRange(proposal.SafetyStock, limit - 0.01 ?? 5, limit + 0.01 ?? 10);
+        Assert.Equal(limit is not null, proposal.SafetyStockLimited);
+        Assert.Equal(limit is not null, ReorderReason.Describe(proposal).Contains("limited", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -69,12 +87,13 @@ public sealed class StockReviewTests
 
     private static StockReview Review(ProductStock product) => new(product.WithProjection(new ForecastingOptions()));
 
-    private static ProductStock Create(int stock, Func<int, float> demand) => new()
+    private static ProductStock Create(int stock, Func<int, float> demand, double dispersion = 1) => new()
     {
         ProductId = "kettle",
         Stock = stock,
         IsStocked = true,
         Today = _today,
-        Outlook = new("kettle", _today.AddDays(-1), new([.. Enumerable.Range(0, 400).Select(demand)], 1, 0, 0)),
+        Outlook = new(
+            "kettle", _today.AddDays(-1), new([.. Enumerable.Range(0, 400).Select(demand)], dispersion, 0, 0)),
     };
 }

@@ -5,21 +5,21 @@ namespace Ecom.Lab.Evaluate.Forecast;
 
 /// <summary>The served forecast of one product from one origin, with the actual demand.</summary>
 /// <param name="Product">The product.</param>
+/// <param name="Origin">The last day that was known.</param>
 /// <param name="End">The number of days that were known.</param>
-/// <param name="Forecast">The forecast.</param>
-internal sealed record DemandOutcome(ShopProduct Product, int End, ProductForecast Forecast)
+/// <param name="Forecast">The forecast, or null if the service made none, which counts as 0.</param>
+internal sealed record DemandOutcome(ShopProduct Product, DateOnly Origin, int End, ProductForecast? Forecast)
 {
     public const int Month = 28;
     public const int Year = 364;
 
-    private const int MinSellingDays = 20;
     private const int NewDays = 42;
 
     /// <summary>The daily forecast.</summary>
     public ScoredForecast Days => new(
         new DemandForecast
         {
-            Method = Forecast.Method,
+            Method = Forecast!.Method,
             Point = Forecast.Point,
             Low80 = Forecast.Low80,
             High80 = Forecast.High80,
@@ -29,24 +29,22 @@ internal sealed record DemandOutcome(ShopProduct Product, int End, ProductForeca
         Product.Demand[End..(End + Month)]);
 
     /// <summary>Whether stock at the reorder point would have run out before a delivery.</summary>
-    public bool IsAboveReorderPoint => GetDemand(0, Forecast.LeadTimeDays + 1) > Forecast.ReorderPoint;
+    public bool IsAboveReorderPoint => GetDemand(0, Forecast!.LeadTimeDays + 1) > Forecast.ReorderPoint;
 
-    /// <summary>Returns whether a product had sold on enough days to count in the main metrics.</summary>
-    public static bool HasSoldOften(ShopProduct product, int end) =>
-        product.Sales.Take(end).Count(units => units > 0) >= MinSellingDays;
-
-    /// <summary>Returns whether a product had only just started to sell.</summary>
-    public static bool IsNew(ShopProduct product, int end) =>
-        end - Array.FindIndex(product.Sales, units => units > 0) < NewDays;
+    /// <summary>Whether the product had only just started to sell.</summary>
+    public bool IsNew => Forecast is not null && End - Array.FindIndex(Product.Sales, units => units > 0) < NewDays;
 
     public double GetDemand(int first, int days) => Product.Demand.Skip(End + first).Take(days).Sum();
 
-    public ScoredTotal GetTotal(int first, int days) => new(
-        Product.Category, Forecast.Outlook!.GetTotal(first, days), Forecast.TotalErrors ?? [], GetDemand(first, days));
+    public double GetExpected(int first, int days) => Forecast?.Outlook!.Sum(first, days) ?? 0;
 
-    /// <summary>Returns a method's total from the unadjusted sales of the days in stock.</summary>
-    public double GetBaseline(IForecaster method, int first, int days) => method.Forecast(
-        [.. Product.Sales.Take(End).OfType<double>().SkipWhile(units => units == 0)], GetDaysOnSale(first, days)).Sum();
+    public ScoredTotal GetTotal(int first, int days) => new(
+        Product.Category, Forecast!.Outlook!.GetTotal(first, days), Forecast.TotalErrors ?? [], GetDemand(first, days));
+
+    /// <summary>Returns the total that the mean of the last days in stock expects.</summary>
+    public double GetMean(int window, int first, int days) =>
+        Enumerable.Range(1, End).Select(back => Product.Sales[End - back]).OfType<double>().Take(window)
+            .DefaultIfEmpty().Average() * GetDaysOnSale(first, days);
 
     /// <summary>Returns the sales of the same days last year, or null if the product had not sold by then.</summary>
     public double? GetLastYear(int first, int days) => Product.Sales.Take(End + first - Year + 1).Any(sold => sold > 0)
@@ -55,5 +53,5 @@ internal sealed record DemandOutcome(ShopProduct Product, int End, ProductForeca
 
     // A planner with a spreadsheet also knows when a product is withdrawn.
     private int GetDaysOnSale(int first, int days) =>
-        Math.Clamp(Product.LastDay?.DayNumber - Forecast.Origin.DayNumber - first ?? days, 0, days);
+        Math.Clamp(Product.LastDay?.DayNumber - Origin.DayNumber - first ?? days, 0, days);
 }

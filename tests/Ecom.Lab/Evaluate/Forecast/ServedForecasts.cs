@@ -24,25 +24,28 @@ internal sealed class ServedForecasts(ShopDemand shop, int threads, Cancellation
     private static readonly ForecastingOptions _options = new();
     private static readonly DemandForecaster _forecaster = new(Options.Create(_options));
 
+    /// <summary>The models of the last forecast.</summary>
+    public SharedModels Known { get; private set; } = SharedModels.None;
+
     /// <summary>Learns from all products and forecasts them, as a run does.</summary>
     /// <param name="days">The number of days that are known.</param>
-    /// <param name="isWanted">Selects the products to forecast. By default, all are.</param>
     /// <returns>The forecasts in the order of the shop's products, with null where there is none.</returns>
-    public async Task<ProductForecast?[]> ForecastAsync(int days, Func<ShopProduct, bool>? isWanted = null)
+    public async Task<ProductForecast?[]> ForecastAsync(int days)
     {
         var origin = shop.FirstDay.AddDays(days - 1);
         var now = new DateTimeOffset(origin.AddDays(1), TimeOnly.MinValue, TimeSpan.Zero);
         var (products, shopDays) = Read(days, origin);
         var active = new ActiveProducts(shopDays, origin, _options.ActiveDays);
-        ProductHistory[][] groups = [.. AssortmentForecaster.Divide(products).Where(active.Contains)];
-        var sold = groups.SelectMany(group => group).Where(product => product.Series.Days.Length > 0);
+
+        // Without a catalogue, a product is unknown until its first order.
+        var listed = products.Where(one => one is not { Sales.Days: [], Prices.Changes: [], Launch: null });
+        ProductHistory[][] groups = [.. AssortmentForecaster.Divide(listed).Where(active.Contains)];
         var known = await SharedModels.LearnAsync(
-            sold.ToAsyncEnumerable, shopDays, origin, _options, cancellation);
-        var wanted = shop.Products.Where(isWanted ?? (_ => true)).Select(product => product.Id).ToHashSet();
-        var forecasts = groups.Where(group => group.Any(product => wanted.Contains(product.Sales.ProductId)))
-            .AsParallel().WithDegreeOfParallelism(Math.Min(threads, MaxThreads)).WithCancellation(cancellation)
+            groups.SelectMany(group => group).ToAsyncEnumerable, shopDays, origin, _options, cancellation);
+        Known = known;
+        var forecasts = groups.AsParallel().WithDegreeOfParallelism(Math.Min(threads, MaxThreads))
+            .WithCancellation(cancellation)
             .SelectMany(group => new AssortmentForecaster(_forecaster).Forecast(group, shopDays, known, origin, now))
-            .Where(forecast => wanted.Contains(forecast.ProductId))
             .ToDictionary(forecast => forecast.ProductId);
         return [.. shop.Products.Select(product => forecasts.GetValueOrDefault(product.Id))];
     }

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using Ecom.Api.Forecasting;
 using Ecom.Forecasting.Prices;
-using Ecom.Forecasting.Prices.History;
-using Ecom.Import.Tables;
 using Ecom.Simulator;
 using Ecom.Simulator.Fashion;
 using Promotion = Ecom.Api.Forecasting.Promotion;
@@ -21,15 +19,6 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, int Days, IRea
 
     /// <summary>The events and holidays, which are entered in advance.</summary>
     public IReadOnlyList<SalesEvent> Events { get; init; } = [];
-
-    /// <summary>Reads order lines as in Online Retail, or daily totals as in M5.</summary>
-    /// <exception cref="SetupException">The file is missing, not in the format, or holds no sale.</exception>
-    public static ShopDemand FromFile(FileInfo file) =>
-        TableFile.Open(file.FullName).SelectMany(table => table.Head)
-            .Any(row => row.Contains("store", StringComparer.OrdinalIgnoreCase)
-                && row.Contains("units", StringComparer.OrdinalIgnoreCase))
-            ? FromDailyTotals(file)
-            : FromRetail(file);
 
     /// <summary>Returns the shop that <c>./ecom demo</c> simulates, up to the day before an end date.</summary>
     public static ShopDemand FromSimulation(ShopOptions options, DateOnly end)
@@ -90,46 +79,6 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, int Days, IRea
         ],
     };
 
-    private static ShopDemand FromRetail(FileInfo file)
-    {
-        RetailLine[] lines = [.. OnlineRetailFile.Read(file.FullName).Distinct().Where(line => line.IsSale)];
-        var paid = lines.GroupBy(line => line.InvoiceNo)
-            .SelectMany((order, number) => order.Select(line => (line.StockCode, Line: new PricedLine(
-                DateOnly.FromDateTime(line.InvoiceDate), number, (long)Math.Round(100 * line.UnitPrice), 0, false))))
-            .Where(one => one.Line.Paid > 0)
-            .ToLookup(one => one.StockCode, one => one.Line);
-        return From(
-            file.Name,
-            lines.Select(line => (line.StockCode, DateOnly.FromDateTime(line.InvoiceDate), line.Quantity)),
-            (product, _) => product with { Paid = [.. paid[product.Id]] });
-    }
-
-    // Each row is one order line, as after an import. The item FOODS_3_090 is in the category FOODS_3.
-    private static ShopDemand FromDailyTotals(FileInfo file)
-    {
-        var rows = SeriesFile.Columns(file, ["item", "store", "day"], ["units", "price"]).Select(row => new
-        {
-            row.Line,
-            Id = $"{row.Texts[0]} {row.Texts[1]}",
-            Category = row.Texts[0].LastIndexOf('_') is > 0 and var end ? row.Texts[0][..end] : null,
-            Day = DateOnly.TryParseExact(row.Texts[2].Trim(), "O", out var day)
-                ? day
-                : throw new SetupException($"{file.Name} line {row.Line}: write the day as 2011-12-31."),
-            Units = (int)Math.Round(row.Numbers[0]),
-            Price = (long)Math.Round(100 * row.Numbers[1]),
-        }).Where(row => row.Units > 0).OrderBy(row => row.Day).ToArray();
-        var products = rows.ToLookup(row => row.Id);
-        return From(file.Name, rows.Select(row => (row.Id, row.Day, row.Units)), (product, _) => product with
-        {
-            Category = products[product.Id].First().Category,
-            Paid =
-            [
-                .. products[product.Id].Where(row => row.Price > 0)
-                    .Select(row => new PricedLine(row.Day, row.Line, row.Price, 0, false)),
-            ],
-        });
-    }
-
     private static ShopProduct Describe(
         ShopProduct product, DateOnly first, FashionTruth truth, ProductUpdate[] updates)
     {
@@ -170,7 +119,8 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, int Days, IRea
         }
     }
 
-    private static ShopDemand From(
+    /// <summary>Returns the shop with some order lines. Its products are described given its first day.</summary>
+    public static ShopDemand From(
         string name,
         IEnumerable<(string Product, DateOnly Day, int Units)> sales,
         Func<ShopProduct, DateOnly, ShopProduct> describe)

@@ -1,5 +1,6 @@
 using Ecom.Algorithms.Inventory;
 using Ecom.Api.Forecasting;
+using Ecom.Forecasting;
 using Ecom.Lab.Evaluate.Forecast;
 
 namespace Ecom.Lab.Evaluate.Replay;
@@ -18,8 +19,7 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
     private const double MaxFactor = 256;
     private const int Bisections = 7;
 
-    // Safety stock is a multiple of the standard deviation, of the demand or of its square root. The multiple applies
-    // to at least one unit, so that a rule can reach any fill rate.
+    // Safety stock is a multiple of the standard deviation, of the demand or of its square root.
     private static readonly Func<double, double, double>[] _safetyRules =
         [(_, variance) => Math.Sqrt(variance), (expected, _) => expected, (expected, _) => Math.Sqrt(expected)];
 
@@ -58,11 +58,13 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
         async Task AddBaselineAsync(string name, bool fromLastYear)
         {
             var (watch, results) = (new Meter(), new List<ReplayResult>());
-            foreach (var rule in _safetyRules)
+
+            // With a minimum, a rule also stocks what has not sold lately, and so can reach any fill rate.
+            foreach (var (rule, min) in _safetyRules.SelectMany(rule => new[] { (rule, 0), (rule, 1) }))
             {
                 cancellation.ThrowIfCancellationRequested();
                 results.Add(await ReachAsync(served.FillRate, factor => replay.RunAsync(new SpreadsheetBuyer(
-                    policy, fromLastYear, (expected, variance) => factor * Math.Max(1, rule(expected, variance))))));
+                    policy, fromLastYear, (expected, variance) => factor * Math.Max(min, rule(expected, variance))))));
             }
 
             rows.Add(ToRow(name, results.MinBy(one => (one.FillRate < served.FillRate, one.MeanStock))!, watch));
@@ -120,7 +122,7 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
                     ProductId = product.Id,
                     LeadTimeDays = policy.LeadTime,
                     CoverDays = policy.CoverPeriods,
-                    ServiceLevel = policy.ServiceLevel,
+                    ServiceLevel = policy.ServiceLevel == ForecastingOptions.UsualLevel ? null : policy.ServiceLevel,
                     UpdatedAt = default,
                     UpdatedBy = "evaluation",
                 },

@@ -63,14 +63,10 @@ internal sealed class SpreadsheetBuyer(
         return new StockPolicy(safety, expected + safety, demand.Sum() + safety);
     }
 
-    // Days without stock and days before the first sale do not count.
-    private static double[] GetRecentSales(ShopProduct product, int day)
-    {
-        var first = Array.FindIndex(product.Sales, 0, day, units => units > 0);
-        return first < 0 ? [0] :
-        [
-            .. Enumerable.Range(1, day - first).Select(back => product.Sales[day - back])
-                .Where(units => units is not null).Take(MeanDays).Select(units => units!.Value),
-        ];
-    }
+    // Days without stock do not count.
+    private static double[] GetRecentSales(ShopProduct product, int day) =>
+    [
+        .. Enumerable.Range(1, day).Select(back => product.Sales[day - back]).Where(units => units is not null)
+            .Take(MeanDays).Select(units => units!.Value).DefaultIfEmpty(),
+    ];
 }

@@ -9,29 +9,10 @@ public sealed class DemandMethodsTests
     private static readonly DemandPlanner _config = new(28, 56);
     private static readonly double[] _week = [4, 6, 5, 7, 12, 20, 2];
 
-    [Theory]
-    [InlineData(1, 1_000, 200, "theta")]
-    [InlineData(1, 100, 200, "theta,ets")]
-    [InlineData(1, 100, 100, "theta")]
-    [InlineData(3, 10, 200, "sba,tsb,slow-demand")]
-    [InlineData(3, 10, 40, "theta")]
-    public void The_kind_of_demand_selects_the_candidate_methods(int daysApart, int shopLines, int days, string suited)
-    {
-        var product = Product(days, day => day % daysApart == 0 ? _week[day % 7] : 0, shopLines);
-
-        Assert.Equal(
-            $"mean,mean-28,mean-56,seasonal-naive,{suited}",
-            string.Join(',', _config.Plan(product, null).Selected.Backtests.Select(one => one.Method)));
-    }
-
     [Fact]
-    public void A_best_seller_that_grows_is_forecast_by_smoothing()
-    {
-        var plan = _config.Plan(Product(200, day => _week[day % 7] + day), null);
-
-        Assert.Equal("ets", plan.Selected.Winner.Method);
-        Assert.Equal(Enumerable.Range(200, 28).Sum(day => _week[day % 7] + day), plan.Outlook.Sum(0, 28), 30.0);
-    }
+    public void A_products_own_past_does_not_choose_its_method() => Assert.Equal(
+        ["mean"],
+        _config.Plan(Product(200, day => _week[day % 7] + day), null).Selected.Backtests.Select(one => one.Method));
 
     [Fact]
     public void A_smoothing_variant_that_could_not_be_fitted_does_not_win_on_later_days()

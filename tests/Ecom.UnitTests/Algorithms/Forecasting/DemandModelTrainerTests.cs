@@ -57,7 +57,7 @@ public sealed class DemandModelTrainerTests
     public void A_small_shop_whose_shares_keep_changing_gets_a_short_memory()
     {
         var product = Known(_products[0]);
-        var brief = new ShopShare(product, new ShopOrderSize(Units: 1, Weight: 0), new ExponentialDecay(halfLife: 14));
+        var brief = new ShopShare(product, new ExponentialDecay(halfLife: 14));
 
         Assert.Equal(
             brief.Forecast(product.Units, Horizon).Sum(),

@@ -43,26 +43,10 @@ public sealed class ShopShareTests
     [Fact]
     public void A_product_without_sales_is_forecast_as_zero() => Assert.Equal(0, GetLevel(Shop(_ => 0)));
 
-    [Theory]
-    [InlineData(false, 1.9, 2.2)]
-    [InlineData(true, 4.9, 5.1)]
-    public void Five_orders_of_five_units_are_noise_unless_products_differ_in_size(
-        bool differ, double min, double max)
-    {
-        var (random, sizes) = (new Random(4), new OrderSizes());
-        for (var product = 0; product < 300; product++)
-        {
-            var (pack, sold) = (differ ? Math.Pow(4, product % 3) : 1, Shop(_ => 0.5));
-            sizes.Add(sold with { Units = [.. sold.Orders.Select(_ => pack * random.Next(1, 4))] });
-        }
-
-        Assert.InRange(sizes.Fit()!.Pool(own: 5, orders: 5), min, max);
-    }
-
     private static double GetLevel(DemandHistory product) => CreateShare(product).Level(Days);
 
     private static ShopShare CreateShare(DemandHistory product) =>
-        new(product, new ShopOrderSize(Units: 1, Weight: 0), new ExponentialDecay(halfLife: 28));
+        new(product, new ExponentialDecay(halfLife: 28));
 
     private static DemandHistory Shop(Func<int, double> traffic)
     {
