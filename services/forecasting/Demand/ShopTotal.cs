@@ -12,6 +12,7 @@ namespace Ecom.Forecasting.Demand;
 internal sealed class ShopTotal(ShopDays shop, DateOnly origin)
 {
     private const int Month = 28;
+    private const int Year = GrowthEstimator.YearDays;
     private const int RecentDays = 56;
     private const int LaunchDays = 182;
     private const double MinKnownShare = 0.5;
@@ -55,16 +56,23 @@ internal sealed class ShopTotal(ShopDays shop, DateOnly origin)
             return known;
         }
 
-        var unitsPerLine = (double)GetSales(RecentDays).Sum(sale => sale.Units) / lines;
-        var (total, knownShare) = (Array.ConvertAll(ForecastLines(known), day => day * unitsPerLine), GetKnownShare());
+        var knownShare = GetKnownShare();
+        var knownUnitsPerLine = knownShare * GetSales(RecentDays).Sum(sale => sale.Units) / lines;
+
+        // Until each date has been seen twice, a season cannot be told from a change of level.
+        float[][] forecasts = known.Seasons is { Calendar.PastDays: < 2 * Year }
+            ? [ForecastLines(known with { Seasons = null }), RepeatLastYear()]
+            : [ForecastLines(known)];
+        var totals = Array.ConvertAll(forecasts, days => Array.ConvertAll(days, day => day * knownUnitsPerLine));
         var products = await Pipeline.ConvertAsync(
             [.. _sample.Where(one => !one.IsRetired)], one => Forecast(one.SinceOnSale(shop), known), cancellation);
-        var reconciliation = new Reconciliation(Array.ConvertAll(total, day => day * knownShare), products);
+        var reconciliation = new Reconciliation(totals, products);
 
         // New products fill only the room that the forecasts of the others leave.
         var reconciled = products.Sum(one =>
             reconciliation.GetFactors(one.History, Month).Zip(one.Units, (factor, units) => factor * units).Sum());
-        var withNewProducts = reconciled > 0 ? Math.Clamp(total.Take(Month).Sum() / reconciled, 1, 1 / knownShare) : 1;
+        var least = totals.Min(total => total.Take(Month).Sum()) / knownShare;
+        var withNewProducts = reconciled > 0 ? Math.Clamp(least / reconciled, 1, 1 / knownShare) : 1;
         return known with { Reconciliation = reconciliation, WholeShopFactor = withNewProducts * (1 + GetBulkShare()) };
     }
 
@@ -77,6 +85,17 @@ internal sealed class ShopTotal(ShopDays shop, DateOnly origin)
         var series = DemandSeries.From(sales, [], shop.Lines, origin, _shopDays);
         var whole = new ProductHistory(sales, series, new() { ProductId = "" }, null, []) { IsMerged = true };
         return Forecast(whole, known with { Growth = MeasureGrowth(known.Seasons?.Calendar) }, _level).Units;
+    }
+
+    // Last year's lines, changed as much as the latest weeks have changed since then.
+    private float[] RepeatLastYear()
+    {
+        long GetLines(int ahead) => shop.Lines.GetValueOrDefault(origin.AddDays(ahead));
+        var compared = Enumerable.Range(0, Math.Clamp(_shopDays - Year, 0, RecentDays)).ToArray();
+        var before = compared.Sum(ago => GetLines(-ago - Year));
+        var change = compared.Length >= Month && before > 0 ? (float)compared.Sum(ago => GetLines(-ago)) / before : 1;
+        var days = Enumerable.Range(0, DemandOutlook.YearDays);
+        return [.. days.Select(day => change * GetLines((day % Year) + 1 - Year))];
     }
 
     // The shop grows by the number of its lines, which is complete, and by their size, which the sample shows.

@@ -25,30 +25,35 @@ public sealed class Reconciliation
 
     private readonly double[] _changes;
 
-    /// <param name="total">The units that the products should sell together on each day of at least a year.</param>
+    /// <param name="totals">
+    /// The units that the products should sell together on each day of at least a year. If there are several
+    /// forecasts of that, any sum between them is accepted.
+    /// </param>
     /// <param name="products">Their histories, and their forecasts of the same days.</param>
-    public Reconciliation(double[] total, IEnumerable<(DemandHistory History, float[] Units)> products)
+    public Reconciliation(double[][] totals, IEnumerable<(DemandHistory History, float[] Units)> products)
     {
-        ArgumentNullException.ThrowIfNull(total);
+        ArgumentNullException.ThrowIfNull(totals);
         ArgumentNullException.ThrowIfNull(products);
-        var (sum, movable) = (new double[total.Length], new double[total.Length]);
+        var length = totals[0].Length;
+        var (sum, movable) = (new double[length], new double[length]);
         foreach (var (history, units) in products)
         {
             var weight = GetWeight(history);
-            for (var day = 0; day < total.Length; day++)
+            for (var day = 0; day < length; day++)
             {
                 sum[day] += units[day];
                 movable[day] += weight * units[day];
             }
         }
 
-        _changes = [.. Enumerable.Range(0, total.Length).Select(ComputeChange)];
+        _changes = [.. Enumerable.Range(0, length).Select(ComputeChange)];
 
         double ComputeChange(int day)
         {
-            var first = Math.Clamp(day - (Month / 2), 0, total.Length - Month);
+            var first = Math.Clamp(day - (Month / 2), 0, length - Month);
             double Around(double[] days) => days.Skip(first).Take(Month).Sum();
-            var target = Math.Clamp(Around(sum), (1 - Tolerance) * Around(total), (1 + Tolerance) * Around(total));
+            var (min, max) = ((1 - Tolerance) * totals.Min(Around), (1 + Tolerance) * totals.Max(Around));
+            var target = Math.Clamp(Around(sum), min, max);
             return Around(movable) > 0 ? Math.Clamp((target - Around(sum)) / Around(movable), MinChange, MaxChange) : 0;
         }
     }

@@ -140,6 +140,26 @@ public sealed class LongTailTests
         Assert.InRange(Review("bauble").Order.Quantity, 12, 35);
     }
 
+    // The shop sold three times as much for three weeks, four months ago, and has a peak in December.
+    [Fact]
+    [Trait("Category", "Slow")]
+    public async Task With_one_year_the_total_stays_between_recent_sales_and_last_year_and_keeps_its_Christmas()
+    {
+        _days = 365;
+        for (var product = 0; product < 28; product++)
+        {
+            bool Sells(int ago) => (ago + product) % 7 == 0 || (ago is > 110 and < 132 && ago % 3 == 0);
+            Sell($"basic {product}", [.. Every(1).Where(Sells)]);
+        }
+
+        Sell("bauble", [.. Every(1).Where(ago => _origin.AddDays(-ago) is { Month: 12, Day: <= 20 })]);
+
+        await ForecastAsync();
+
+        Assert.InRange(_forecasts.Values.Sum(one => one.Next28Days) * _wholeShopFactor / (4 * 28), 0.85, 1.15);
+        Assert.InRange(_forecasts["bauble"].Outlook!.Sum(45, 30), 14, 24);
+    }
+
     // Returns the days before the origin.
     private int[] Every(int step, int? days = null) =>
         [.. Enumerable.Range(0, days ?? _days).Where(ago => ago % step == 0)];
