@@ -49,9 +49,7 @@ internal sealed class ConsentStore(
 
         var customers = events.Select(read => read.CustomerId!).Distinct().ToArray();
         var erasedIds = await erased.FindAsync(connection, customers, cancellation);
-        var rows = await connection.QueryAsync<Row>(
-            $"select {Columns} from consents where customer_id = any(@customers)", new { customers }, cancellation);
-        var stored = rows.ToDictionary(row => (row.CustomerId, row.Purpose), row => row.ToStatement());
+        var stored = await ReadAsync(connection, customers, cancellation);
         var current = new Dictionary<ConsentKey, ConsentStatement>(stored);
         var rewritten = new Dictionary<Guid, ReadEvent>();
         var withdrawals = new List<LogEntry>();
@@ -74,10 +72,19 @@ internal sealed class ConsentStore(
         return Array.ConvertAll(accepted, read => rewritten.GetValueOrDefault(read.EventId, read));
     }
 
-    /// <summary>
-    /// Combines the consents of two customers in the open transaction, and publishes their merge with the result. A
-    /// withdrawal by either account wins, and takes the later time so that it wins in every service.
-    /// </summary>
+    /// <summary>Returns the statements that would grant or withdraw something, as opposed to repeating it.</summary>
+    public async Task<(string CustomerId, ConsentStatement Statement)[]> FindChangesAsync(
+        (string CustomerId, ConsentStatement Statement)[] statements, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        var stored = await ReadAsync(connection, Array.ConvertAll(statements, one => one.CustomerId), cancellation);
+        return Array.FindAll(statements, one =>
+            stored.GetValueOrDefault((one.CustomerId, one.Statement.Consent.Purpose)) is not { } before
+            || one.Statement.ApplyTo(before) is { } after
+            && (after.Consent.Granted, after.IsUnconfirmed) != (before.Consent.Granted, before.IsUnconfirmed));
+    }
+
+    /// <summary>Combines the consents of two customers in the open transaction, and publishes their merge.</summary>
     public async Task PublishMergeAsync(
         NpgsqlConnection connection,
         CustomerMerge merge,
@@ -85,35 +92,16 @@ internal sealed class ConsentStore(
         bool backfill,
         CancellationToken cancellation)
     {
-        // A guest and their account get the result that they would have had under one id. So does a missing
-        // subscription, which is no withdrawal.
-        const string Supersede = $"""
-            update consents c set granted = other.granted, source = other.source, at = c.at + interval '1 millisecond'
-            from consents other
-            where c.customer_id in (@Source, @Target) and other.customer_id in (@Source, @Target)
-                and other.customer_id <> c.customer_id and other.purpose = c.purpose and not c.granted
-                and case when c.source like '%{PersonFacts.NotSubscribed}'
-                    then not other.granted or other.at > c.at
-                        or other.source || '{PersonFacts.NotSubscribed}' <> c.source
-                    else @isGuest and other.granted and coalesce(other.earliest_at, other.at) > c.at end
-            """;
-        const string Sql = $"""
-            with moved as (delete from consents where customer_id = @Source returning *)
-            insert into consents as c (customer_id, purpose, granted, at, source, earliest_at)
-            select @Target, purpose, granted, at, source, earliest_at from moved
-            on conflict (customer_id, purpose) do update
-            set granted = c.granted and excluded.granted, at = greatest(c.at, excluded.at),
-                source = case when (not c.granted, c.at) >= (not excluded.granted, excluded.at)
-                    then c.source else excluded.source end,
-                earliest_at = case when c.granted and excluded.granted
-                    then greatest(coalesce(c.earliest_at, c.at), coalesce(excluded.earliest_at, excluded.at)) end;
-            select {Columns} from consents where customer_id = @Target order by purpose
-            """;
+        const string Sql = $"delete from consents where customer_id in (@Source, @Target) returning {Columns}";
 
         var isGuest = DerivedIds.IsTyped(merge.Source);
-        await connection.ExecuteAsync(Supersede, new { merge.Source, merge.Target, isGuest }, cancellation);
-        var rows = await connection.QueryAsync<Row>(Sql, merge, cancellation);
-        var entry = NewEntry(merge.Target, rows.ConvertAll(row => row.ToStatement().Consent), at, cause: null);
+        var merged = (await connection.QueryAsync<Row>(Sql, merge, cancellation))
+            .GroupBy(row => row.Purpose, row => row.ToStatement())
+            .Select(both => both.Aggregate((one, other) => ConsentStatement.Merge(one, other, isGuest)))
+            .OrderBy(one => one.Consent.Purpose, StringComparer.Ordinal).ToList();
+        await WriteAsync(
+            connection, [.. merged.ToDictionary(one => (merge.Target, one.Consent.Purpose))], cancellation);
+        var entry = NewEntry(merge.Target, merged.ConvertAll(one => one.Consent), at, cause: null);
         var message = (CustomerIdentified)entry.Message with { MergedId = merge.Source, Backfill = backfill };
         await PublishAsync(
             connection, [new(entry.Read with { Backfill = backfill }, message, message.EventId, null)], cancellation);
@@ -170,6 +158,14 @@ internal sealed class ConsentStore(
         }
 
         return published;
+    }
+
+    private static async Task<Dictionary<ConsentKey, ConsentStatement>> ReadAsync(
+        NpgsqlConnection connection, string[] customers, CancellationToken cancellation)
+    {
+        var rows = await connection.QueryAsync<Row>(
+            $"select {Columns} from consents where customer_id = any(@customers)", new { customers }, cancellation);
+        return rows.ToDictionary(row => (row.CustomerId, row.Purpose), row => row.ToStatement());
     }
 
     private static async Task WriteAsync(

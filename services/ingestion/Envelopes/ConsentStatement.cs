@@ -9,6 +9,9 @@ namespace Ecom.Ingestion.Envelopes;
 /// <param name="Bound">The earliest possible time of a grant, or the latest possible time of a withdrawal.</param>
 internal sealed record ConsentStatement(Consent Consent, DateTimeOffset Bound)
 {
+    /// <summary>The bound of a statement without a date of its own, such as a state that was copied.</summary>
+    public static DateTimeOffset Undated => DateTimeOffset.UnixEpoch;
+
     /// <summary>
     /// Whether a system only says that it has no confirmed subscription. That ends its own grant and one without a
     /// source, but is no decision of the person.
@@ -17,29 +20,57 @@ internal sealed record ConsentStatement(Consent Consent, DateTimeOffset Bound)
     public bool IsUnconfirmed => Consent is { Granted: false, Source: { } source }
         && source.EndsWith(PersonFacts.NotSubscribed, StringComparison.Ordinal);
 
+    /// <summary>Returns the consent of two customers who are merged, with a time that wins in every service.</summary>
+    /// <param name="one">The consent of one customer.</param>
+    /// <param name="other">That of the other, for the same purpose.</param>
+    /// <param name="isGuest">
+    /// A guest and their account get the result that they would have had under one id. Of two accounts, the grant of
+    /// one does not end the withdrawal of the other.
+    /// </param>
+    public static ConsentStatement Merge(ConsentStatement one, ConsentStatement other, bool isGuest)
+    {
+        var isInOrder = one.Consent.Granted == other.Consent.Granted
+            ? one.Consent.At <= other.Consent.At
+            : one.Consent.Granted;
+        var (first, second) = isInOrder ? (one, other) : (other, one);
+        var isWithdrawal = second is { Consent.Granted: false, IsUnconfirmed: false };
+        var result = second.ApplyTo(isWithdrawal && !isGuest ? first with { Bound = Undated } : first)!;
+        return result.Replaces(second) || result == second ? result : result.After(second);
+    }
+
     /// <summary>
-    /// Adjusts the statement so that the rule "the latest wins" gives the right result in every service.
+    /// Decides what the statement does to a customer's consent, whichever system it comes from. It is adjusted so that
+    /// the rule "the latest wins" gives the right result in every service.
     /// </summary>
     /// <param name="current">The statement in effect for the customer and purpose, or null if there is none.</param>
-    /// <returns>Null for a grant that would override a withdrawal without being certainly later.</returns>
+    /// <returns>Null if it has no effect, such as a grant that is not certainly later than a withdrawal.</returns>
     public ConsentStatement? Reconcile(ConsentStatement? current) => (current?.Consent.Granted, Consent.Granted) switch
     {
         (true, false) when IsUnconfirmed => Concerns(current!) ? this : null,
-        _ when IsUnconfirmed && Bound == DateTimeOffset.UnixEpoch => null,
+        _ when IsUnconfirmed && Bound == Undated => null,
         (false, false) when IsUnconfirmed && !current!.IsUnconfirmed => null,
-        (false, _) when current!.IsUnconfirmed && !IsUnconfirmed && !Replaces(current) =>
-            Consent.Granted && current.Concerns(this)
-                ? null
-                : this with { Consent = Consent with { At = current.Consent.At.AddMilliseconds(1) } },
+        (false, _) when current!.IsUnconfirmed && !IsUnconfirmed =>
+            Replaces(current) ? this : Consent.Granted && current.Concerns(this) ? null : After(current),
         (false, true) when Replaces(current) && Bound <= current!.Consent.At => null,
         (true, false) when !Replaces(current) && Bound >= current!.Bound =>
             this with { Consent = Consent with { At = current.Consent.At } },
+
+        // A copy must not hide the date of the person's own grant, whichever of them comes first.
+        (true, true) when Bound == Undated => null,
+        (true, true) when !Replaces(current) && Bound > current!.Bound => After(current),
         _ => this,
     };
+
+    /// <summary>Returns the statement that is in effect after this one.</summary>
+    public ConsentStatement? ApplyTo(ConsentStatement? current) =>
+        Reconcile(current) is { } statement && statement.Replaces(current) ? statement : current;
 
     /// <summary>Whether it is newer, or a withdrawal at the same instant.</summary>
     public bool Replaces(ConsentStatement? current) =>
         current is null || Consent.At > current.Consent.At || (Consent.At == current.Consent.At && !Consent.Granted);
+
+    private ConsentStatement After(ConsentStatement other) =>
+        this with { Consent = Consent with { At = other.Consent.At.AddMilliseconds(1) } };
 
     private bool Concerns(ConsentStatement grant) =>
         grant.Consent.Source is not { } source || Consent.Source == source + PersonFacts.NotSubscribed;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Contracts.Customers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Ingestion.Customers;
@@ -17,8 +18,7 @@ internal static class ContactEndpoints
         var group = app.MapGroup("/v1/contacts").RequireScope(Scopes.Service).ExcludeFromDescription();
         group.MapPost("/matches", MatchAddresses).WithBodyLimit(BodyLimits.MiB);
         group.MapPost("/withdrawals", RecordConsents).WithBodyLimit(BodyLimits.MiB);
-        group.MapPost("/grants", (Statements request, LocalIntake intake, CancellationToken cancellation) =>
-            RecordConsents(request with { Granted = true }, intake, cancellation)).WithBodyLimit(BodyLimits.MiB);
+        group.MapPost("/grants", RecordGrants).WithBodyLimit(BodyLimits.MiB);
         group.MapPost("/erased", CheckErased);
         group.MapPost("/details", CustomerEndpoints.ReadContacts).WithName("ExportContacts").Audited()
             .WithBodyLimit(BodyLimits.MiB);
@@ -47,23 +47,46 @@ internal static class ContactEndpoints
             : key.Hashes.Intersect(hashes).Any();
     }
 
-    // Returns the number of accepted statements. Those of erased customers are rejected.
+    private static Task<int> RecordGrants(
+        Statements request, ConsentStore consents, LocalIntake intake, CancellationToken cancellation) =>
+        RecordConsents(request with { Granted = true }, consents, intake, cancellation);
+
+    // Returns the number of accepted statements. Those of erased customers are rejected, and those that change nothing
+    // are not logged, because a tool's contacts are read again every day.
     private static async Task<int> RecordConsents(
-        Statements request, LocalIntake intake, CancellationToken cancellation)
+        Statements request, ConsentStore consents, LocalIntake intake, CancellationToken cancellation)
     {
-        var events = Array.ConvertAll(request.Items ?? [], ReadOnlyMemory<byte> (one) =>
+        var changes = await consents.FindChangesAsync(Array.ConvertAll(request.Items ?? [], Read), cancellation);
+        var events = Array.ConvertAll(changes, ReadOnlyMemory<byte> (one) =>
             JsonSerializer.SerializeToUtf8Bytes(
                 new
                 {
                     type = "identify",
                     userId = one.CustomerId,
-                    traits = new { consents = new[] { new { one.Purpose, request.Granted, one.At, request.Source } } },
+                    traits = new { consents = new[] { one.Statement.Consent } },
+                    context = new { import = new { request.Copied } },
                 },
                 JsonSerializerOptions.Web));
         return events is [] ? 0 : (await intake.WriteEventsAsync("destinations", events, cancellation)).Accepted;
+
+        (string, ConsentStatement) Read(Statement one)
+        {
+            // Tools truncate times to seconds.
+            var bound = !request.Granted ? one.At.AddSeconds(1).AddTicks(-1)
+                : request.Copied ? ConsentStatement.Undated
+                : one.At;
+            var consent = new Consent
+            {
+                Purpose = one.Purpose,
+                Granted = request.Granted,
+                At = one.At,
+                Source = request.Source,
+            };
+            return (one.CustomerId, new ConsentStatement(consent, bound));
+        }
     }
 
-    private sealed record Statements(string Source, Statement[]? Items, bool Granted = false);
+    private sealed record Statements(string Source, Statement[]? Items, bool Granted = false, bool Copied = false);
 
     private sealed record Statement(string CustomerId, string Purpose, DateTimeOffset At);
 

@@ -19,17 +19,24 @@ internal static partial class ConsentTime
     /// <param name="envelope">The event.</param>
     public static (DateTimeOffset At, DateTimeOffset Bound) Read(Fields entry, bool granted, Envelope envelope)
     {
+        var (at, bound) = ReadStated(entry, granted, envelope);
+        var isCopied = envelope.Context.Lenient.Object("import").Flag("copied") is true;
+        return (at, granted && isCopied ? ConsentStatement.Undated : bound);
+    }
+
+    private static (DateTimeOffset At, DateTimeOffset Bound) ReadStated(Fields entry, bool granted, Envelope envelope)
+    {
         var receipt = EventClock.ToMicrosecond(envelope.Receipt.ReceivedAt);
         var isUndated = entry.IsMissing("at") && envelope.Context.Object("import").Flag("undated") is true;
         if (isUndated && entry.Text("source")?.EndsWith(PersonFacts.NotSubscribed, StringComparison.Ordinal) is true)
         {
-            return (receipt, DateTimeOffset.UnixEpoch);
+            return (receipt, ConsentStatement.Undated);
         }
 
         if (isUndated && granted)
         {
             entry.Fail(Reasons.TimestampInvalid, "at", "is missing, so this grant does not end an earlier withdrawal");
-            return (Min(envelope.OccurredAt, receipt), DateTimeOffset.UnixEpoch);
+            return (Min(envelope.OccurredAt, receipt), ConsentStatement.Undated);
         }
 
         if (entry.IsMissing("at"))
@@ -44,7 +51,7 @@ internal static partial class ConsentTime
         if (provided is null || reason is not null)
         {
             entry.Fail(reason ?? Reasons.TimestampInvalid, "at");
-            return (receipt, granted ? DateTimeOffset.UnixEpoch : receipt);
+            return (receipt, granted ? ConsentStatement.Undated : receipt);
         }
 
         at = Min(at, receipt);

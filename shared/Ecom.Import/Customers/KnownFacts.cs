@@ -13,6 +13,7 @@ public sealed class KnownFacts : IDisposable
     private static readonly string[] _traitFields =
         [Targets.Email, "phone", "marketing", "marketingTime", "gender", "birthday", "registered", "paymentCustomer"];
 
+    private static readonly string[] _consentFields = ["marketing", "marketingTime"];
     private static readonly string[] _locationFields = [Targets.Country, "region", "city"];
 
     private readonly DiskSort<PersonFacts> _facts =
@@ -27,23 +28,23 @@ public sealed class KnownFacts : IDisposable
             return;
         }
 
+        // The rows may come from several files, and the time in one must not date the state in another.
+        var consent = rows.GroupBy(row => row.Table).Select(file => file.ToArray()).MaxBy(RankConsent)!;
         var traits = fields.Where(field => IsTrait(field) || _locationFields.Contains(field))
-            .Select(field => (Field: field, Value: GetValue(rows, field)))
+            .Union(_consentFields)
+            .Select(field => (Field: field, Value: GetValue(_consentFields.Contains(field) ? consent : rows, field)))
             .Where(fact => fact.Value is not null)
             .ToDictionary(fact => fact.Field, fact => fact.Value!);
-        var withdrawnAt = FindWithdrawal(rows);
-        if (withdrawnAt is not null)
+        if (FindWithdrawal(consent) is not null)
         {
             traits["marketing"] = "no";
         }
 
         AddContact(traits, rows);
         var table = rows[0].Table;
-        var isUnsubscribed = rows[0].Kind == RecordKind.Customers && traits.GetValueOrDefault("marketing") == "no";
         _facts.Add(new PersonFacts(id, at, table.Mapping.Source ?? table.Mapping.Name, traits)
         {
-            UnsubscribedAt = !isUnsubscribed ? default : withdrawnAt ?? rows.Time("marketingTime", new RowErrors())
-                ?? rows.Time(Targets.Updated, new RowErrors()) ?? table.Table.ModifiedAt,
+            UnsubscribedAt = FindUnsubscribeTime(consent) ?? default,
         });
     }
 
@@ -71,6 +72,19 @@ public sealed class KnownFacts : IDisposable
     }
 
     public void Dispose() => _facts.Dispose();
+
+    // The latest decision counts, and a withdrawal at the same time. Any of them beats a state without a time.
+    private static (DateTimeOffset? At, bool IsWithdrawal, bool HasState) RankConsent(IReadOnlyList<Record> rows) =>
+        (FindWithdrawal(rows) ?? FindUnsubscribeTime(rows)) is { } at ? (at, true, true)
+        : GetValue(rows, "marketing") is { } state
+            ? (state == "yes" ? rows.Time("marketingTime", new RowErrors()) : null, false, true)
+        : (null, false, false);
+
+    private static DateTimeOffset? FindUnsubscribeTime(IReadOnlyList<Record> rows) =>
+        rows[0].Kind != RecordKind.Customers ? null
+        : FindWithdrawal(rows) ?? (GetValue(rows, "marketing") != "no" ? null
+            : rows.Time("marketingTime", new RowErrors()) ?? rows.Time(Targets.Updated, new RowErrors())
+                ?? rows[0].Table.Table.ModifiedAt);
 
     // A date alone counts from its end, so that a grant of the same day does not outlast the withdrawal.
     private static DateTimeOffset? FindWithdrawal(IReadOnlyList<Record> rows)

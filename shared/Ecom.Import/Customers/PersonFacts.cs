@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Ecom.Import.Events;
@@ -26,6 +27,12 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
     /// export, which is later than any time in its rows.
     /// </summary>
     public DateTimeOffset UnsubscribedAt { get; init; }
+
+    private bool IsGranted => Fields.GetValueOrDefault("marketing") == "yes";
+
+    private DateTimeOffset? GrantedAt => IsGranted && Fields.TryGetValue("marketingTime", out var time)
+        ? DateTimeOffset.Parse(time, CultureInfo.InvariantCulture)
+        : null;
 
     /// <summary>Orders facts by customer and time.</summary>
     public static int Compare(PersonFacts one, PersonFacts other)
@@ -68,7 +75,7 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
     public PersonFacts With(PersonFacts newer)
     {
         var merged = new Dictionary<string, string>(Fields);
-        if (newer.Fields.ContainsKey("marketing"))
+        if (newer.Fields.TryGetValue("marketing", out var state) && !(IsGranted && newer.IsGranted))
         {
             merged.Remove("marketingTime");
         }
@@ -78,7 +85,8 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
             merged[field] = value;
         }
 
-        var isSuperseded = newer.At > UnsubscribedAt && newer.Fields.ContainsKey("marketing");
+        // A row's time says nothing about its grant, which may be a copy of a much older one.
+        var isSuperseded = (state == "no" ? newer.At : newer.GrantedAt) > UnsubscribedAt;
         var unsubscribed = isSuperseded || newer.UnsubscribedAt > UnsubscribedAt ? newer : this;
         if (unsubscribed.UnsubscribedAt != default)
         {
@@ -100,8 +108,9 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
         }
 
         var content = EventJson.ComputeHash(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
+        var flag = At == default ? "undated" : IsGranted && GrantedAt is null ? "copied" : null;
         return json.Write("identify", $"{Source}-{Id}-{content:x16}", At == default ? defaultTime : At,
-            new Actor { Customer = Id, Context = At == default ? [new("import", "undated", "true")] : [] }, Write);
+            new Actor { Customer = Id, Context = flag is null ? [] : [new("import", flag, "true")] }, Write);
     }
 
     private static bool IsContact(KeyValuePair<string, string> fact) =>

@@ -20,6 +20,9 @@ public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<Shopi
     [InlineData("unsubscribed:1 subscribed", "false", false)]
     [InlineData("not_subscribed subscribed:1", "true", false)]
     [InlineData("subscribed:1 not_subscribed", "false", false)]
+    [InlineData("left:1 edit:2", "false")]
+    [InlineData("left:1 form:2 edit:3", "true")]
+    [InlineData("not_subscribed:1 edit:2", "true", false)]
     public async Task Shopifys_state_decides_in_any_order(string steps, string granted, bool isReversible = true)
     {
         foreach (var id in isReversible ? new[] { Id, Id + 1 } : [Id])
@@ -97,13 +100,17 @@ public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<Shopi
 
     private Task SendConsentAsync(long id, string[] step)
     {
-        var at = step is [_, var second] ? $"2026-03-01T10:00:0{second}Z" : null;
-        var marketing = new { granted = true, at, source = "form" };
+        var at = step is [_, var hour] ? $"2026-03-01T1{hour}:00:00Z" : null;
+        var marketing = new { granted = step[0] == "form", at, source = "form" };
         return step[0] switch
         {
             "order" => Connector.SendAsync(
                 "orders/create", VendorSamples.ShopifyOrder(id).With("buyer_accepts_marketing", true)),
-            "form" =>
+            "edit" => Connector.SendAsync(
+                "customers/update",
+                JsonSerializer.SerializeToNode(
+                    new { id, updated_at = at, email_marketing_consent = new { state = "subscribed" } })!),
+            "form" or "left" =>
                 PostAsync("/v1/identify", new { userId = $"{id}", traits = new { consents = new { marketing } } }),
             var state => Connector.SendAsync(
                 "customers_email_marketing_consent/update",

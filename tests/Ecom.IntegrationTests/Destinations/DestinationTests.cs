@@ -63,7 +63,7 @@ public sealed class DestinationTests(Backends backends) : DestinationFixture(bac
     }
 
     [Fact]
-    public async Task A_tool_that_an_admin_made_the_source_grants_withdraws_and_grants_again()
+    public async Task A_tool_that_an_admin_made_the_source_grants_but_only_a_dated_subscription_ends_a_withdrawal()
     {
         var subscribedAt = DateTimeOffset.UtcNow.AddDays(-3);
         foreach (var tool in Vendors)
@@ -93,10 +93,30 @@ public sealed class DestinationTests(Backends backends) : DestinationFixture(bac
             tool.Find(tool.Kind)!.UnsubscribedAt = DateTimeOffset.UtcNow;
             await WaitForMembersAsync([tool]);
             tool.Find(tool.Kind)!.UnsubscribedAt = null;
-            await WaitForMembersAsync([tool], tool.Kind);
         }));
+        await SyncNowAsync();
+        Assert.False(await IsGrantedAsync("klaviyo") || await IsGrantedAsync("brevo"));
 
-        Assert.Equal(2, await CountAsync("consents where granted and source = customer_id"));
+        // Brevo's only time is that of the contact's creation.
+        Array.ForEach(Vendors, tool => tool.Find(tool.Kind)!.SubscribedAt = DateTimeOffset.UtcNow);
+        await SyncNowAsync();
+        await WaitForMembersAsync([Tools[0]], "klaviyo");
+        Assert.False(await IsGrantedAsync("brevo"));
+    }
+
+    [Fact]
+    public async Task An_unsubscribe_ends_a_copied_grant_that_only_seems_later()
+    {
+        var traits = new { consents = new { marketing = true } };
+        var context = new { import = new { copied = true } };
+        await IngestAsync("/v1/identify", new { userId = "ann", traits, context });
+        await Eventually.BeTrueAsync(async () => await CountAsync("profiles") == 1);
+        Tools[0].AddContact("ann").UnsubscribedAt = DateTimeOffset.UtcNow.AddDays(-2);
+
+        await ConnectAsync();
+        await SyncNowAsync();
+
+        Assert.False(await IsGrantedAsync("ann"));
     }
 
     [Fact]
@@ -143,6 +163,9 @@ public sealed class DestinationTests(Backends backends) : DestinationFixture(bac
             """,
             null,
             default));
+
+    private async Task<bool> IsGrantedAsync(string customer) =>
+        (bool)(await SendAsync(Intake, $"GET /v1/customers/{customer}/export", null, 0))["consents"]![0]!["granted"]!;
 
     private async Task CheckBadInputAsync()
     {

@@ -171,6 +171,49 @@ public sealed class ConsentTests(IngestionFixture ingestion) : IClassFixture<Ing
         Assert.Equal(["bob"], await connection.QueryAsync<string>("select customer_id from consents where granted"));
     }
 
+    [Fact]
+    public async Task An_upgrade_restores_withdrawals_that_a_copied_state_has_ended()
+    {
+        var database = await ingestion.CreateDatabaseAsync();
+        await using var source = NpgsqlDataSource.Create(database.ConnectionString);
+        await using var connection = await source.OpenConnectionAsync();
+        await using (var before = await ingestion.StartOnAsync(database))
+        {
+            // Earlier releases logged a copy like any grant without a time of its own.
+            const string Copy = "'messageId':'shopify-ID-0123456789abcdef',"
+                + "'traits':{'consents':[{'purpose':'marketing','granted':true,'source':'shopify'}]}";
+            var left = Dated(false, -60);
+            (string Id, string Fields)[] history =
+            [
+                ("ann", left), ("ann", Copy), ("bob", left), ("bob", Dated(true, -30)), ("bob", Copy),
+                ("cy", Copy), ("dee", left), ("dee", Grant),
+                ("eve", left), ("eve", Dated(true, -30).Replace("}]", ",'source':'brevo'}]", StringComparison.Ordinal)),
+            ];
+            foreach (var (id, fields) in history)
+            {
+                await IngestionFixture.SendAsync(
+                    before, "/v1/identify", Event(id, fields.Replace("ID", id, StringComparison.Ordinal)));
+            }
+        }
+
+        await connection.ExecuteAsync("""
+            update events set client = 'destinations' where customer_id = 'eve';
+            delete from schema_migrations where scriptname like '%_copied_grants.sql';
+            delete from leases;
+            """);
+
+        await using var after = await ingestion.StartOnAsync(database);
+
+        Assert.Equal(["bob", "cy", "dee"], await ListGrantedAsync());
+        await Eventually.ReadAsync(() => ReadPublishedAsync(source, "ann"), consents => !consents[0].Granted);
+        await IngestionFixture.SendAsync(after, "/v1/identify", Event("bob", Dated(false, -45)));
+        await IngestionFixture.SendAsync(after, "/v1/identify", Event("cy", Dated(false, -45)));
+        Assert.Equal(["bob", "dee"], await ListGrantedAsync());
+
+        Task<IEnumerable<string>> ListGrantedAsync() =>
+            connection.QueryAsync<string>("select customer_id from consents where granted order by 1");
+    }
+
     private static string Dated(bool granted, int minutes, string format = "O")
     {
         var at = DateTimeOffset.UtcNow.AddMinutes(minutes).ToString(format, CultureInfo.InvariantCulture);

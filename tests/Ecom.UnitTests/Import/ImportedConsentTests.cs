@@ -19,8 +19,24 @@ public sealed class ImportedConsentTests : IDisposable
     }
 
     [Fact]
-    public void A_grant_in_a_later_order_beats_the_list() => Assert.True(
+    public void The_state_in_a_later_order_does_not_end_the_lists_withdrawal() => Assert.False(
         ReadConsent(WriteList("2026-02-01"), WriteOrder("2026-03-05", "yes")).GetProperty("granted").GetBoolean());
+
+    [Theory]
+    [InlineData("no", "SUBSCRIBED", true)]
+    [InlineData("yes", "UNSUBSCRIBED", false)]
+    public void Of_several_files_the_latest_dated_decision_counts(string listed, string decided, bool granted)
+    {
+        var tool = _files.Write(
+            "profiles.csv",
+            "Email,Email Marketing Consent,Email Marketing Consent Timestamp\n"
+            + $"a@x.example,{decided},2026-03-01 10:00:00\n");
+
+        var consent = ReadConsent(WriteList("2026-02-01", listed), tool, WriteOrder("2026-03-05", "yes"));
+
+        Assert.Equal(granted, consent.GetProperty("granted").GetBoolean());
+        Assert.Equal(new(2026, 3, 1, 10, 0, 0, TimeSpan.Zero), consent.GetProperty("at").GetDateTimeOffset());
+    }
 
     [Fact]
     public void A_repeated_withdrawal_is_a_duplicate_only_if_it_has_the_same_date()
@@ -46,8 +62,8 @@ public sealed class ImportedConsentTests : IDisposable
             + $"Email Suppressions Timestamp\na@x.example,{row}\n"));
 
     [Theory]
-    [InlineData(";['sms_marketing', 'email_marketing'];", "True 03-01 00:00")]
-    [InlineData("Yes;['email_marketing'];['sms_marketing']", "True 03-01 00:00")]
+    [InlineData(";['sms_marketing', 'email_marketing'];", "True undated")]
+    [InlineData("Yes;['email_marketing'];['sms_marketing']", "True undated")]
     [InlineData("Yes;;['email_marketing']", "False 04-03 00:00")]
     [InlineData("No;['email_marketing'];", null)]
     [InlineData(";['sms_marketing'];", null)]
@@ -61,14 +77,15 @@ public sealed class ImportedConsentTests : IDisposable
         var path = _files.Write("contacts.csv", text);
         File.SetLastWriteTimeUtc(path, ShopFiles.Now.UtcDateTime);
         return ReadIdentify(path).GetProperty("traits").TryGetProperty("consents", out var all)
-            ? $"{all[0].GetProperty("granted")} {all[0].GetProperty("at").GetDateTimeOffset():MM-dd HH:mm}"
+            ? $"{all[0].GetProperty("granted")} "
+                + (all[0].TryGetProperty("at", out var at) ? $"{at.GetDateTimeOffset():MM-dd HH:mm}" : "undated")
             : null;
     }
 
-    private string WriteList(string day)
+    private string WriteList(string day, string state = "no")
     {
         var path = _files.Write(
-            "customers.csv", "Email,Accepts Email Marketing,Total Spent,Total Orders\na@x.example,no,5.00,1\n");
+            "customers.csv", $"Email,Accepts Email Marketing,Total Spent,Total Orders\na@x.example,{state},5.00,1\n");
         File.SetLastWriteTimeUtc(path, DateTime.Parse(day, CultureInfo.InvariantCulture));
         return path;
     }

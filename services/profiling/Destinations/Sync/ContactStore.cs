@@ -127,45 +127,18 @@ internal sealed class ContactStore(NpgsqlDataSource database, DestinationOptions
             .ToDictionary(link => link.ContactId);
     }
 
-    /// <summary>Returns the purposes that an unsubscribe could still withdraw, with the time of their grant.</summary>
-    public Task<List<(string CustomerId, string Purpose, DateTime? GrantedAt)>> ReadOpenConsentsAsync(
+    /// <summary>Returns the purposes that an unsubscribe withdraws for each customer.</summary>
+    public Task<List<(string CustomerId, string Purpose, bool IsGranted)>> ReadPurposesAsync(
         Guid destinationId, string[] customers, CancellationToken cancellation)
     {
         const string Sql = $"""
-            select customer_id, purpose, at
+            select customer_id, purpose, granted is true
             from unnest(@customers) as customer (customer_id) cross join ({Purposes}) purposes
-            left join consents using (customer_id, purpose) where granted is not false
+            left join consents using (customer_id, purpose)
             """;
 
-        return database.QueryAsync<(string, string, DateTime?)>(
+        return database.QueryAsync<(string, string, bool)>(
             Sql, new { DestinationId = destinationId, customers }, cancellation);
-    }
-
-    /// <summary>Returns the grants that subscriptions in a tool add.</summary>
-    public async Task<List<ConsentChange>> FindGrantsAsync(
-        Destination destination, (string CustomerId, DateTimeOffset At)[] subscribers, CancellationToken cancellation)
-    {
-        // A tool can take back its own unsubscribe without a new time, as when a suppression is lifted. That grant
-        // counts from just after it, so that any later withdrawal elsewhere still wins.
-        const string Sql = """
-            select id, case when c.source = @Kind then greatest(since, c.at + interval '1 millisecond') else since end
-            from unnest(@ids, @times) as subscriber (id, since)
-            left join lateral (
-                select * from consents where customer_id = id and purpose = 'marketing' limit 1) c on true
-            where granted is null or not granted and (c.at < since or c.source like '%: not subscribed'
-                or c.source = @Kind and not exists (
-                    select from destination_contacts where customer_id = id and unsubscribed_at is not null offset 0))
-            """;
-
-        var values = new
-        {
-            destination.Kind,
-            ids = Array.ConvertAll(subscribers, one => one.CustomerId),
-            times = Array.ConvertAll(subscribers, one => one.At.UtcDateTime),
-        };
-        var rows = subscribers is [] ? []
-            : await database.QueryAsync<(string Id, DateTime At)>(Sql, values, cancellation);
-        return rows.ConvertAll(row => new ConsentChange(row.Id, "marketing", row.At));
     }
 
     public Task LinkAsync(Guid destinationId, ContactLink[] links, CancellationToken cancellation)

@@ -9,7 +9,7 @@ namespace Ecom.Profiling.Destinations.Sync;
 internal sealed class ContactSync(
     ContactStore store, DestinationErasureStore erasures, IHttpClientFactory clients, TimeProvider clock)
 {
-    /// <summary>The service that has the hashes of addresses, and records consent.</summary>
+    /// <summary>The service that has the hashes of addresses, and decides which consents count.</summary>
     public const string Service = "Ingestion";
 
     private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(15);
@@ -111,19 +111,16 @@ internal sealed class ContactSync(
                 var at = unsubscribes.Max(one => one.At);
                 if (unsubscribes.Length > 0)
                 {
-                    var open = await store.ReadOpenConsentsAsync(
+                    var purposes = await store.ReadPurposesAsync(
                         id, [.. links.Select(link => link.CustomerId)], cancellation);
-                    if (at is null && open.Exists(consent => consent.GrantedAt is not null))
+                    if (at is null && purposes.Exists(one => one.IsGranted))
                     {
                         at = await tool.ReadUnsubscribeTimeAsync(contact.Id, cancellation);
                     }
 
                     // Any edit moves the time of the last change, which must not undo a later grant.
                     var time = at ??= before?.UnsubscribedAt ?? contact.ModifiedAt ?? clock.GetUtcNow();
-
-                    // Tools truncate times to seconds.
-                    withdrawals.AddRange(open.Where(consent => !(consent.GrantedAt >= time.AddSeconds(1)))
-                        .Select(consent => new ConsentChange(consent.CustomerId, consent.Purpose, time)));
+                    withdrawals.AddRange(purposes.Select(one => new ConsentChange(one.CustomerId, one.Purpose, time)));
                 }
 
                 // An address that several customers share unsubscribes them all, but stands for none of them.
@@ -145,14 +142,17 @@ internal sealed class ContactSync(
         }
 
         // A former or shared address does not speak for a customer. Neither do the lists that Ecom fills.
-        var subscribers = (
+        var grants =
             from pair in contacts.Zip(matches)
             where destination.IsConsentSource && pair is ({ SubscribedAt: not null, Unsubscribes: [] }, [{ Rank: > 0 }])
             where pair.First.Lists?.Except(syncs.Select(sync => sync.RemoteListId)).Any() is not false
-            select (pair.Second[0].CustomerId, pair.First.SubscribedAt!.Value)).ToArray();
-        foreach (var items in (await store.FindGrantsAsync(destination, subscribers, cancellation)).Chunk(500))
+            select new ConsentChange(pair.Second[0].CustomerId, "marketing", pair.First.SubscribedAt!.Value);
+
+        // A tool that has only lists states when a contact was created, and not when the person agreed.
+        var copied = Array.Exists(contacts, contact => contact.Lists is not null);
+        foreach (var items in grants.Chunk(500))
         {
-            await PostAsync<int>("grants", new { source = destination.Kind, items }, cancellation);
+            await PostAsync<int>("grants", new { source = destination.Kind, items, copied }, cancellation);
         }
     }
 
