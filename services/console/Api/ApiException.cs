@@ -8,6 +8,7 @@ namespace Ecom.Console.Api;
 public sealed class ApiException(HttpStatusCode status, string message) : Exception(message)
 {
     public const string CorrectFields = "Correct the following, then try again.";
+    public const string SubmitAgain = "Submit it again to overwrite theirs, or cancel to see it.";
 
     public HttpStatusCode Status => status;
 
@@ -30,8 +31,7 @@ public sealed class ApiException(HttpStatusCode status, string message) : Except
                 + "Its setting Services:Console must name this console.",
             HttpStatusCode.Forbidden when problem.Extensions.ContainsKey("requiredScopes") =>
                 "Your role does not allow this. Ask an administrator for access.",
-            HttpStatusCode.PreconditionFailed =>
-                $"{problem.Detail} Submit it again to overwrite theirs, or cancel to see it.",
+            HttpStatusCode.PreconditionFailed => $"{problem.Detail} {SubmitAgain}",
             _ when problem.Errors.Count > 0 => CorrectFields,
 
             // Such a detail tells a program which request to send next.

@@ -29,6 +29,9 @@ public sealed record Resource(ServiceApi Api, string Service, string Path)
     /// <summary>Whether to check a change for edit conflicts. By default, PUT and PATCH requests are checked.</summary>
     public bool? IsEdit { get; init; }
 
+    /// <summary>When the data of a change was read. By default, that is when the page was loaded.</summary>
+    internal DateTimeOffset? ReadAt { get; init; }
+
     /// <summary>Adds a query parameter, unless its value is null or empty.</summary>
     public Resource With(string name, object? value) => this with { Path = AddQuery(Path, name, value) };
 
@@ -78,6 +81,29 @@ public sealed record Resource(ServiceApi Api, string Service, string Path)
     public Task PostAsync(object? body = null) => ChangeAsync(HttpMethod.Post, body);
 
     public Task PutAsync(object? body) => ChangeAsync(HttpMethod.Put, body);
+
+    /// <summary>Changes the record as it is stored now, and not as the page shows it.</summary>
+    /// <param name="change">Returns the request that replaces the stored record.</param>
+    /// <param name="read">Reads the stored record, if this address does not return it.</param>
+    public async Task UpdateAsync<T>(Func<T, object> change, Func<Task<T?>>? read = null)
+        where T : class
+    {
+        var target = this with { ReadAt = Api.Now };
+        var stored = await (read?.Invoke() ?? FindAsync<T>()) ?? throw new ApiException(
+            HttpStatusCode.NotFound, "This was deleted after you opened it. Your change was not saved.");
+        object request;
+        try
+        {
+            request = change(stored);
+        }
+        catch (ApiException)
+        {
+            Api.Reload();
+            throw;
+        }
+
+        await target.PutAsync(request);
+    }
 
     public Task PatchAsync(object? body) => ChangeAsync(HttpMethod.Patch, body);
 

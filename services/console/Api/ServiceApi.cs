@@ -35,8 +35,16 @@ public sealed class ServiceApi
         TokenIssuer tokens,
         NavigationManager navigation,
         TimeProvider clock)
-        : this(clients, configuration, user.RequireAsync, tokens, clock) =>
-        navigation.LocationChanged += (_, _) => _readAt = clock.GetUtcNow();
+        : this(clients, configuration, user.RequireAsync, tokens, clock)
+    {
+        // Sorting or filtering a table changes only the query, and leaves the rest of the page as old as it was.
+        var path = navigation.Uri.Split('?')[0];
+        navigation.LocationChanged += (_, change) =>
+        {
+            var next = change.Location.Split('?')[0];
+            (_readAt, path) = (next == path ? _readAt : Now, next);
+        };
+    }
 
     /// <summary>Calls the services for a user who has no browser tab.</summary>
     internal ServiceApi(
@@ -59,6 +67,8 @@ public sealed class ServiceApi
         "ingestion", "feature-store", "training", "recommendation", "forecasting", "profiling", "fraud", "analytics",
         "console",
     ];
+
+    internal DateTimeOffset Now => _clock.GetUtcNow();
 
     public Resource Ingestion(FormattableString path) => At("ingestion", path);
 
@@ -144,7 +154,8 @@ public sealed class ServiceApi
         request.Headers.Add(ReaderLocale.Header, Locale.Current.Name);
         if (resource.IsEdit ?? (method == HttpMethod.Put || method == HttpMethod.Patch))
         {
-            request.Headers.Add(AuditContext.ReadAtHeader, _readAt.ToString("O", CultureInfo.InvariantCulture));
+            var readAt = resource.ReadAt ?? _readAt;
+            request.Headers.Add(AuditContext.ReadAtHeader, readAt.ToString("O", CultureInfo.InvariantCulture));
         }
 
         if (!string.IsNullOrWhiteSpace(resource.Reason))

@@ -53,6 +53,8 @@ internal static class ShopEndpoints
             return ApiErrors.Field("", "No setting may be null. Omit a field to use its default.");
         }
 
+        // An omitted field must not get the value from before another replica's change.
+        await publisher.ReloadAsync(cancellation);
         var current = ShopDescriptions.From(shop.Description);
         requested = requested with
         {

@@ -44,8 +44,11 @@ public sealed record AuditContext
     /// <summary>The reason that the request gave.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>If set, the change is rejected when someone else has changed its subject since then.</summary>
+    /// <summary>If set, the change is rejected when its subject has changed since then.</summary>
     public DateTimeOffset? ReadAt { get; init; }
+
+    /// <summary>The subjects that were checked for conflicts, so that a request's own records are none.</summary>
+    internal HashSet<string> CheckedSubjects { get; } = [];
 
     /// <summary>Hashes the id in a customer subject, because records outlive erasure.</summary>
     internal static string GetStoredSubject(string subject, PersonalData personal) =>

@@ -20,7 +20,7 @@ public static class AuditWriter
     /// <param name="after">The state after, or null if the subject is deleted.</param>
     /// <param name="cancellation">Cancels the statement.</param>
     /// <param name="reason">The reason from the request body, if the operation has one.</param>
-    /// <exception cref="EditConflictException">Someone else has changed the subject since it was read.</exception>
+    /// <exception cref="EditConflictException">The subject has changed since it was read.</exception>
     public static async Task AuditAsync(
         this DbConnection connection,
         string subject,
@@ -35,7 +35,7 @@ public static class AuditWriter
         }
 
         subject = AuditContext.GetStoredSubject(subject, context.Services.GetRequiredService<PersonalData>());
-        if (context.ReadAt is not null)
+        if (context.ReadAt is not null && context.CheckedSubjects.Add(subject))
         {
             await RejectConflictAsync(connection, subject, context, cancellation);
         }
@@ -65,7 +65,7 @@ public static class AuditWriter
         DbConnection connection, string subject, AuditContext context, CancellationToken cancellation)
     {
         // The lock makes a concurrent edit commit first. Only a later statement sees its record. An export is
-        // recorded, but changes nothing.
+        // recorded, but changes nothing. A person may have two tabs, while a program knows its own changes.
         await connection.ExecuteAsync(
             "select pg_advisory_xact_lock(hashtextextended('audit ' || current_schema() || @subject, 0))",
             new { subject },
@@ -73,10 +73,10 @@ public static class AuditWriter
         var other = await connection.ExecuteScalarAsync<string>(
             """
             select actor from audit_records
-            where subject = @subject and at > @ReadAt and actor <> @Actor and action not like 'Export%'
+            where subject = @subject and at > @ReadAt and (@IsPerson or actor <> @Actor) and action not like 'Export%'
             order by id desc limit 1
             """,
-            new { subject, context.ReadAt, context.Actor },
+            new { subject, context.ReadAt, context.Actor, context.IsPerson },
             cancellation);
         if (other is not null)
         {

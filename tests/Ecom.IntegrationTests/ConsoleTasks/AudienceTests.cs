@@ -87,11 +87,11 @@ public sealed class AudienceTests(DemoShop shop)
         await tab.FillAsync("Formula", "orders > 5 and orders < 2");
         await tab.SeeAsync("It can never hold", tab.Card("Live size"));
         await tab.FillAsync("Formula", "orders > 500");
-        await colleague.PutAsync("profiling", $"/v1{path}", _customers.DescribeAudience(DemoShop.NewId("Renamed")));
-        await tab.Button("Save audience").ClickAsync();
-        await tab.SeeAsync($"{colleague.Name} changed this");
+        var name = DemoShop.NewId("Renamed");
+        await colleague.PutAsync("profiling", $"/v1{path}", _customers.DescribeAudience(name));
         await tab.Button("Save audience").ClickAsync();
 
+        await Expect(tab.Page.Locator("h1")).ToContainTextAsync(name);
         await tab.SeeAsync("Number of orders over 500");
         await colleague.PostAsync("profiling", $"/v1{path}/retire");
     }

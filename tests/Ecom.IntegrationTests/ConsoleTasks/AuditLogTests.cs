@@ -79,6 +79,7 @@ public sealed class AuditLogTests(DemoShop shop)
         var created = await marketer.PostAsync(
             "profiling", "/v1/audiences", new { name = _supplier, purpose = "marketing", condition = "orders >= 500" });
         var path = $"/v1/audiences/{created["audience"]!["audienceId"]}";
+        var readAt = (await marketer.GetAsync("profiling", "/v1/audit?subject=audience"))[0]!["at"];
         await shop.As(Roles.Marketer, 2).GetAsync("profiling", $"{path}/export");
 
         using var edit = await marketer.SendAsync(
@@ -86,7 +87,7 @@ public sealed class AuditLogTests(DemoShop shop)
             "profiling",
             path,
             new { name = _supplier, purpose = "marketing", condition = "orders >= 600" },
-            (AuditContext.ReadAtHeader, "2000-01-01T00:00:00Z"));
+            (AuditContext.ReadAtHeader, $"{readAt}"));
 
         Assert.Equal(HttpStatusCode.OK, edit.StatusCode);
     }

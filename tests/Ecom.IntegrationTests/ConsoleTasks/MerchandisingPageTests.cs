@@ -79,7 +79,7 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
 
         await second.Button("Save", second.Dialog).ClickAsync();
 
-        await second.SeeAsync($"{Api.Name} changed this after you opened it");
+        await second.SeeAsync("Someone changed this after you opened it");
         Assert.Equal(6, (await PreviewAsync()).Count);
         await second.SubmitAsync();
         await second.SeeAsync("7 products", second.Card("Settings"));

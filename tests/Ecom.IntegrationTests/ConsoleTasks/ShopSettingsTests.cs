@@ -9,7 +9,7 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 public sealed class ShopSettingsTests(DemoShop shop)
 {
     [Fact]
-    public async Task An_administrator_renames_the_shop_while_a_colleague_edits_it_too()
+    public async Task An_administrator_renames_the_shop()
     {
         var name = DemoShop.NewId("<b>Tea</b>");
         var colleague = shop.As(Roles.Admin, 2);
@@ -22,9 +22,6 @@ public sealed class ShopSettingsTests(DemoShop shop)
         await tab.Button("Save", tab.Dialog).ClickAsync();
         await tab.SeeAsync("Only an empty shop can change", tab.Dialog);
         await tab.FillAsync("Currency", (string)original["baseCurrency"]!, tab.Dialog);
-        await colleague.PutAsync("ingestion", "/v1/shop", original);
-        await tab.Button("Save", tab.Dialog).ClickAsync();
-        await tab.SeeAsync(colleague.Name, tab.Dialog);
         await tab.SubmitAsync();
 
         await tab.SeeAsync(name, tab.Card("Details"));

@@ -237,11 +237,13 @@ public sealed class StockTests(DemoShop shop)
 
         await FillDialogAsync(tab, tab.Button("Edit supplier"), ("Lead time", "11"));
         var colleague = shop.As(Roles.Planner, 2);
-        await colleague.PutAsync(Service, $"/v1/suppliers/{Uri.EscapeDataString(name)}", new { leadTimeDays = 3 });
-        await SeeRejectionAsync(tab, $"{colleague.Name} changed this");
+        var terms = new { leadTimeDays = 3, packSize = 12 };
+        await colleague.PutAsync(Service, $"/v1/suppliers/{Uri.EscapeDataString(name)}", terms);
+        await SeeRejectionAsync(tab, "Someone changed this after you opened it: Lead time days.");
         await tab.SeeAsync("3 days");
         await tab.SubmitAsync();
         await tab.SeeAsync("11 days");
+        await tab.SeeAsync("In packs of 12");
         await FillDialogAsync(tab, tab.Button("Delete"), ("Reason", "Closed down"));
         await tab.SubmitAsync();
         await Expect(tab.Page.Locator("h1")).ToHaveTextAsync("Suppliers");
