@@ -19,10 +19,6 @@ internal sealed record Account
     /// <summary>The issuer and subject of a person who uses single sign-on.</summary>
     public string? ExternalId { get; init; }
 
-    public int FailedAttempts { get; init; }
-
-    public DateTimeOffset? LockedUntil { get; set; }
-
     /// <summary>The encrypted key of the person's authenticator app, or null without a second factor.</summary>
     public byte[]? AuthenticatorKey { get; init; }
 

@@ -4,19 +4,19 @@ using Microsoft.AspNetCore.Identity;
 namespace Ecom.Console.Accounts;
 
 /// <summary>Checks and sets passwords with ASP.NET Core Identity.</summary>
-internal sealed class Passwords(SignInManager<Account> identity, PersonStore people, SignInAudit audit)
+internal sealed class Passwords(
+    UserManager<Account> users, PersonStore people, LockoutStore lockouts, SignInAudit audit)
 {
     public const int MinLength = 12;
     public const int MaxLength = 200;
-    public const string LockedMessage = "This account is locked after five failed attempts. Try again in five minutes.";
+
+    private const string WrongMessage = "The current password is wrong.";
 
     private static readonly Account _nobody = new() { Email = "", Roles = [] };
 
     public static void Configure(IdentityOptions options)
     {
         options.User.AllowedUserNameCharacters = "";
-        options.Lockout.MaxFailedAccessAttempts = 5;
-        options.Lockout.DefaultLockoutTimeSpan = TimeSpan.FromMinutes(5);
         options.Password = new PasswordOptions
         {
             RequiredLength = MinLength,
@@ -29,25 +29,35 @@ internal sealed class Passwords(SignInManager<Account> identity, PersonStore peo
     }
 
     /// <summary>Checks a password. A wrong one counts towards locking the account.</summary>
-    public async Task<SignInResult> CheckAsync(string email, string password, CancellationToken cancellation)
+    public async Task<SignInResult> CheckAsync(
+        string email, string password, bool isKnownBrowser, CancellationToken cancellation)
     {
         if (!Account.IsEmail(email) || await people.FindAsync(email, cancellation) is not { PasswordHash: { } } account)
         {
             // An unknown address takes as long as a wrong password.
-            identity.UserManager.PasswordHasher.HashPassword(_nobody, password);
+            users.PasswordHasher.HashPassword(_nobody, password);
             return SignInResult.Failed;
         }
 
-        var result = await identity.CheckPasswordSignInAsync(account, password, lockoutOnFailure: true);
-        return result.Succeeded && account.Disabled ? SignInResult.NotAllowed : result;
+        var problem = await lockouts.TryAsync(
+            account.Email,
+            isKnownBrowser ? Attempt.KnownBrowser : Attempt.Password,
+            async () => await users.CheckPasswordAsync(account, password) ? null : WrongMessage,
+            cancellation);
+        return problem switch
+        {
+            null => account.Disabled ? SignInResult.NotAllowed : SignInResult.Success,
+            LockoutStore.Message => SignInResult.LockedOut,
+            _ => SignInResult.Failed,
+        };
     }
 
     /// <summary>Checks a signed-in person's password before a change, and returns why it is rejected or null.</summary>
     public async Task<string?> ConfirmAsync(string email, string password, CancellationToken cancellation) =>
-        await CheckAsync(email, password, cancellation) switch
+        await CheckAsync(email, password, isKnownBrowser: true, cancellation) switch
         {
-            { IsLockedOut: true } => LockedMessage,
-            { Succeeded: false } => "The current password is wrong.",
+            { IsLockedOut: true } => LockoutStore.Message,
+            { Succeeded: false } => WrongMessage,
             _ => null,
         };
 
@@ -64,7 +74,6 @@ internal sealed class Passwords(SignInManager<Account> identity, PersonStore peo
             return $"Passwords must be at most {MaxLength} characters.";
         }
 
-        var users = identity.UserManager;
         foreach (var validator in users.PasswordValidators)
         {
             if (await validator.ValidateAsync(users, _nobody, password) is { Succeeded: false } result)
@@ -87,7 +96,7 @@ internal sealed class Passwords(SignInManager<Account> identity, PersonStore peo
         }
 
         audit.Begin("SetPassword", email);
-        var hash = identity.UserManager.PasswordHasher.HashPassword(_nobody, password);
+        var hash = users.PasswordHasher.HashPassword(_nobody, password);
         return await people.SetPasswordAsync(email, hash, token, session, cancellation)
             ? null
             : "This link has already been used.";

@@ -19,8 +19,8 @@ internal enum ChangeResult
 /// <summary>Stores people and their roles.</summary>
 internal sealed class PersonStore(NpgsqlDataSource database, OneTimeLinkStore links, TimeProvider clock)
 {
-    private const string Columns = "email, roles, disabled, password_hash, external_id, failed_attempts, locked_until, "
-        + "authenticator_key, recovery_codes";
+    private const string Columns =
+        "email, roles, disabled, password_hash, external_id, authenticator_key, recovery_codes";
 
     private const string ByEmail = $"select {Columns} from people where email = @email";
 
@@ -41,7 +41,7 @@ internal sealed class PersonStore(NpgsqlDataSource database, OneTimeLinkStore li
             select email, roles, external_id is not null as single_sign_on, last_sign_in_at,
                    authenticator_key is not null as has_second_factor,
                    case when disabled then 'disabled'
-                        when locked_until > @now then 'locked'
+                        when email in (select email from lockouts where locked_until > @now) then 'locked'
                         when coalesce(password_hash, external_id) is not null then 'active'
                         when expires_at > @now then 'invited'
                         else 'invitation_expired' end as status
@@ -152,8 +152,7 @@ internal sealed class PersonStore(NpgsqlDataSource database, OneTimeLinkStore li
         await connection.ExecuteAsync(
             """
             update people set password_hash = @hash where email = @email;
-            update people set failed_attempts = 0, locked_until = null
-            where email = @email and authenticator_key is null
+            delete from lockouts where email = @email and kind <> 'Code'
             """,
             new { email, hash },
             cancellation);

@@ -9,7 +9,11 @@ internal sealed record FactorChange(string[]? RecoveryCodes = null, string? Prob
 
 /// <summary>Checks one-time codes and changes people's own second factors, with ASP.NET Core Identity.</summary>
 internal sealed class Authenticators(
-    UserManager<Account> users, SecondFactorStore store, FactorSecrets secrets, SignInAudit audit, TimeProvider clock)
+    UserManager<Account> users,
+    SecondFactorStore store,
+    FactorSecrets secrets,
+    LockoutStore lockouts,
+    SignInAudit audit)
 {
     public const string ChangedMessage = "The second factor was changed in the meantime. Try again.";
 
@@ -26,27 +30,13 @@ internal sealed class Authenticators(
             return "Your second factor was stored with another privacy key. Ask an administrator to reset it.";
         }
 
-        if (await store.CountAttemptAsync(account.Email, cancellation) is not { } attempt)
-        {
-            return Passwords.LockedMessage;
-        }
-
-        var lockout = users.Options.Lockout;
-        var problem = attempt > lockout.MaxFailedAccessAttempts ? Passwords.LockedMessage
-            : secrets.IsRecoveryCode(account, code) ? await UseRecoveryCodeAsync(account, code)
-            : await UseAppCodeAsync(account, code, cancellation);
-        var locks = problem is not null && attempt >= lockout.MaxFailedAccessAttempts;
-        if (locks)
-        {
-            await users.SetLockoutEndDateAsync(account, clock.GetUtcNow() + lockout.DefaultLockoutTimeSpan);
-        }
-
-        if (locks || problem is null)
-        {
-            await users.ResetAccessFailedCountAsync(account with { FailedAttempts = attempt });
-        }
-
-        return locks ? Passwords.LockedMessage : problem;
+        return await lockouts.TryAsync(
+            account.Email,
+            Attempt.Code,
+            () => secrets.IsRecoveryCode(account, code)
+                ? UseRecoveryCodeAsync(account, code)
+                : UseAppCodeAsync(account, code, cancellation),
+            cancellation);
     }
 
     /// <summary>Stores a new key, if the code shows that the person's app has it.</summary>

@@ -22,7 +22,7 @@ internal static class SecondFactorEndpoints
         api.MapDelete("/people/{email}/second-factor", ResetSecondFactor).WithName(nameof(ResetSecondFactor))
             .Audited().ProducesErrors(404, 409)
             .WithSummary("Removes a person's authenticator and recovery codes.")
-            .WithDescription("It also unlocks the account and ends its sessions.");
+            .WithDescription("It also unlocks the account, and ends its sessions and its password link.");
     }
 
     private static async Task<SignInPolicy> GetSignInPolicy(SecondFactorStore store, CancellationToken cancellation) =>

@@ -39,7 +39,7 @@ internal sealed class SecondFactorStore(NpgsqlDataSource database, TimeProvider 
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>Replaces a person's key and recovery codes, unlocks the account, and ends its other sessions.</summary>
+    /// <summary>Replaces a person's key and recovery codes, and ends their locks, link and other sessions.</summary>
     /// <returns>False if the key has changed since it was read.</returns>
     public async Task<bool> TryReplaceAsync(
         Account before, Account after, Guid? keptSession, CancellationToken cancellation)
@@ -48,8 +48,7 @@ internal sealed class SecondFactorStore(NpgsqlDataSource database, TimeProvider 
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         var changed = await connection.ExecuteAsync(
             """
-            update people set authenticator_key = @AuthenticatorKey, recovery_codes = @RecoveryCodes,
-                failed_attempts = 0, locked_until = null
+            update people set authenticator_key = @AuthenticatorKey, recovery_codes = @RecoveryCodes
             where email = @Email and authenticator_key is not distinct from @previous
             """,
             new { after.Email, after.AuthenticatorKey, after.RecoveryCodes, previous = before.AuthenticatorKey },
@@ -61,10 +60,12 @@ internal sealed class SecondFactorStore(NpgsqlDataSource database, TimeProvider 
 
         await connection.ExecuteAsync(
             """
+            delete from lockouts where email = @Email;
+            delete from one_time_links where email = @Email and not used and @hadFactor;
             delete from sessions where email = @Email and id is distinct from @keptSession;
             update sessions set has_second_factor = @HasSecondFactor where id = @keptSession
             """,
-            new { after.Email, after.HasSecondFactor, keptSession },
+            new { after.Email, after.HasSecondFactor, keptSession, hadFactor = before.HasSecondFactor },
             cancellation);
         await connection.AuditAsync(
             after.Subject, new { before.HasSecondFactor }, new { after.HasSecondFactor }, cancellation);
@@ -76,18 +77,6 @@ internal sealed class SecondFactorStore(NpgsqlDataSource database, TimeProvider 
     public Task<bool> TryRemoveAsync(Account account, Guid? keptSession, CancellationToken cancellation) =>
         TryReplaceAsync(
             account, account with { AuthenticatorKey = null, RecoveryCodes = [] }, keptSession, cancellation);
-
-    /// <summary>Counts an attempt as failed before it is checked, so that concurrent ones share the limit.</summary>
-    /// <returns>The number of the attempt, or null if the account is locked.</returns>
-    public Task<int?> CountAttemptAsync(string email, CancellationToken cancellation) =>
-        database.ExecuteScalarAsync<int?>(
-            """
-            update people set failed_attempts = failed_attempts + 1
-            where email = @email and (locked_until is null or locked_until <= @now)
-            returning failed_attempts
-            """,
-            new { email, now = clock.GetUtcNow() },
-            cancellation);
 
     /// <summary>Uses an app's code up. Of several concurrent calls, only one returns true.</summary>
     public Task<bool> TryUseAppCodeAsync(string email, string hash, CancellationToken cancellation) =>

@@ -8,7 +8,12 @@ namespace Ecom.Console.Sessions;
 
 /// <summary>Signs browsers in and out, and checks each request's cookie against its stored session.</summary>
 internal sealed class SessionCookies(
-    SessionStore sessions, ApiKeys keys, SignInAudit audit, IOptions<ConsoleOptions> options, TimeProvider clock)
+    SessionStore sessions,
+    ApiKeys keys,
+    SignInAudit audit,
+    KnownBrowsers browsers,
+    IOptions<ConsoleOptions> options,
+    TimeProvider clock)
     : CookieAuthenticationEvents
 {
     public static void Configure(CookieAuthenticationOptions cookie)
@@ -39,6 +44,10 @@ internal sealed class SessionCookies(
         }
 
         await context.SignInAsync(Session.Scheme, await StartAsync(context, session, method));
+        if (session is { Email: { } email, SingleSignOn: false })
+        {
+            browsers.Remember(context, email);
+        }
     }
 
     public async Task SignOutAsync(HttpContext context)

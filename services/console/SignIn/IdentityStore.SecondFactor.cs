@@ -7,7 +7,6 @@ namespace Ecom.Console.SignIn;
 internal sealed partial class IdentityStore
     : IUserTwoFactorStore<Account>, IUserAuthenticatorKeyStore<Account>, IUserTwoFactorRecoveryCodeStore<Account>
 {
-    // For such a person, Identity keeps the count of failed attempts after a correct password.
     public Task<bool> GetTwoFactorEnabledAsync(Account user, CancellationToken cancellationToken) =>
         Task.FromResult(user.HasSecondFactor);
 

@@ -1,7 +1,5 @@
 using Ecom.Console.Accounts;
 using Ecom.Console.SecondFactor;
-using Ecom.Console.Sessions;
-using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Identity;
 using Npgsql;
@@ -9,12 +7,11 @@ using Npgsql;
 namespace Ecom.Console.SignIn;
 
 /// <summary>
-/// Lets ASP.NET Core Identity check passwords and lock accounts. Each setter writes at once, so that concurrent wrong
-/// passwords all count. People are added and removed only by <see cref="PersonStore"/>.
+/// Lets ASP.NET Core Identity check passwords. People are added and removed only by <see cref="PersonStore"/>.
 /// </summary>
 internal sealed partial class IdentityStore(
-    NpgsqlDataSource database, PersonStore people, SecondFactorStore factors, FactorSecrets secrets, SignInAudit audit)
-    : IUserPasswordStore<Account>, IUserLockoutStore<Account>
+    NpgsqlDataSource database, PersonStore people, SecondFactorStore factors, FactorSecrets secrets)
+    : IUserPasswordStore<Account>
 {
     public Task<Account?> FindByIdAsync(string userId, CancellationToken cancellationToken) =>
         people.FindAsync(userId, cancellationToken);
@@ -44,41 +41,6 @@ internal sealed partial class IdentityStore(
             new { user.Email, passwordHash, previous = user.PasswordHash },
             cancellationToken);
 
-    public Task<int> GetAccessFailedCountAsync(Account user, CancellationToken cancellationToken) =>
-        Task.FromResult(user.FailedAttempts);
-
-    public Task<int> IncrementAccessFailedCountAsync(Account user, CancellationToken cancellationToken) =>
-        database.ExecuteScalarAsync<int>(
-            "update people set failed_attempts = failed_attempts + 1 where email = @Email returning failed_attempts",
-            new { user.Email },
-            cancellationToken);
-
-    public Task ResetAccessFailedCountAsync(Account user, CancellationToken cancellationToken) =>
-        database.ExecuteAsync(
-            "update people set failed_attempts = 0 where email = @Email", new { user.Email }, cancellationToken);
-
-    public Task<bool> GetLockoutEnabledAsync(Account user, CancellationToken cancellationToken) =>
-        Task.FromResult(true);
-
-    public Task<DateTimeOffset?> GetLockoutEndDateAsync(Account user, CancellationToken cancellationToken) =>
-        Task.FromResult(user.LockedUntil);
-
-    public async Task SetLockoutEndDateAsync(
-        Account user, DateTimeOffset? lockoutEnd, CancellationToken cancellationToken)
-    {
-        audit.Begin("LockAccount", user.Email);
-        user.LockedUntil = lockoutEnd;
-        await using var connection = await database.OpenConnectionAsync(cancellationToken);
-        await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
-        await connection.ExecuteAsync(
-            "update people set locked_until = @LockedUntil where email = @Email",
-            new { user.Email, user.LockedUntil },
-            cancellationToken);
-        await connection.AuditAsync(
-            SignInAudit.GetSubject(user.Email), null, new { user.LockedUntil }, cancellationToken);
-        await transaction.CommitAsync(cancellationToken);
-    }
-
     public Task<IdentityResult> UpdateAsync(Account user, CancellationToken cancellationToken) =>
         Task.FromResult(IdentityResult.Success);
 
@@ -86,9 +48,6 @@ internal sealed partial class IdentityStore(
         Task.CompletedTask;
 
     public Task SetUserNameAsync(Account user, string? userName, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
-
-    public Task SetLockoutEnabledAsync(Account user, bool enabled, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 
     public Task<IdentityResult> CreateAsync(Account user, CancellationToken cancellationToken) =>

@@ -32,12 +32,14 @@ internal static class SessionEndpoints
         Passwords passwords,
         PendingSignIns signIns,
         SessionCookies cookies,
+        KnownBrowsers browsers,
         LoginLimit limit)
     {
         var keySession = new Session { KeyHash = keys.Find(key?.Trim() ?? "")?.Hash };
+        var isKnown = email is not null && browsers.IsKnown(context, Account.Normalize(email));
         var rejection = !limit.TryAcquire(context.Connection.RemoteIpAddress) ? "wait"
             : email is null ? (Access.AllowsAnything(keySession.ToPrincipal(keys)) ? null : "refused")
-            : await passwords.CheckAsync(email, password ?? "", context.RequestAborted) switch
+            : await passwords.CheckAsync(email, password ?? "", isKnown, context.RequestAborted) switch
             {
                 { Succeeded: true } => null,
                 { IsLockedOut: true } => "locked",

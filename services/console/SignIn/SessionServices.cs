@@ -38,12 +38,12 @@ internal static class SessionServices
         services.AddSingleton<DataProtectionKeyStore>().AddOptions<KeyManagementOptions>()
             .Configure<DataProtectionKeyStore>((keys, store) => keys.XmlRepository = store);
 
-        services.AddIdentityCore<Account>(Passwords.Configure).AddUserStore<IdentityStore>().AddSignInManager()
+        services.AddIdentityCore<Account>(Passwords.Configure).AddUserStore<IdentityStore>()
             .AddTokenProvider<AuthenticatorTokenProvider<Account>>(TokenOptions.DefaultAuthenticatorProvider);
         services.AddScoped<Authenticators>().AddScoped<PendingSignIns>();
         services.AddSingleton<SecondFactorStore>().AddSingleton<FactorSecrets>();
         services.AddScoped<Passwords>();
-        services.AddSingleton<PersonStore>();
+        services.AddSingleton<PersonStore>().AddSingleton<LockoutStore>().AddSingleton<KnownBrowsers>();
         services.AddSingleton<OneTimeLinkStore>();
 
         services.AddMemoryCache();

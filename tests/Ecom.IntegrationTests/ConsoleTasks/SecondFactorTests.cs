@@ -154,6 +154,39 @@ public sealed class SecondFactorTests(EmptyShop shop) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_strangers_wrong_passwords_lock_neither_the_owners_browser_nor_a_password_link()
+    {
+        var (_, codes) = await JoinAsync();
+        var (own, stranger) = (await BeginSignInAsync(), OpenBrowser());
+        await SendCodeAsync(own, codes[0]);
+        await own.SubmitAsync("/account", "/logout");
+        for (var attempt = 1; attempt <= 5; attempt++)
+        {
+            await stranger.SignInAsync(_email, "guess");
+        }
+
+        Assert.Matches(CodePage, await own.SignInAsync(_email));
+        await SendCodeAsync(own, codes[1]);
+        Assert.True(await own.CanOpenAsync());
+        Assert.Matches("reason=locked", await stranger.SignInAsync(_email));
+
+        var another = OpenBrowser();
+        await ResetPasswordAsync(another, await CreateLinkAsync(), NewPassword, codes[2]);
+        Assert.True(await another.CanOpenAsync());
+    }
+
+    [Fact]
+    public async Task Resetting_the_factor_ends_a_password_link_that_needed_a_code()
+    {
+        await JoinAsync();
+        var link = await CreateLinkAsync();
+
+        await Admin.DeleteAsync("console", $"/v1/people/{_email}/second-factor");
+
+        Assert.DoesNotMatch("name=\"password\"", await OpenBrowser().Http.GetStringAsync(link));
+    }
+
+    [Fact]
     public async Task A_password_link_changes_nothing_without_a_code()
     {
         var (_, codes) = await JoinAsync();
