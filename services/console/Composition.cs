@@ -38,6 +38,7 @@ internal static class Composition
                 Setting = "Console:RetentionDays",
             });
         builder.Services.AddSingleton<KeyStore>().AddSingleton<IRestoreStep, KeyStore>().AddHosted<KeyPublisher>();
+        builder.Services.AddSingleton<IRestoreStep, SecondFactorStore>();
 
         builder.Services.AddOptions<ConsoleOptions>()
             .BindConfiguration(ConsoleOptions.Section).ValidateDataAnnotations().ValidateOnStart();

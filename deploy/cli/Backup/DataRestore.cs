@@ -10,7 +10,20 @@ namespace Ecom.Cli.Backup;
 internal sealed class DataRestore(
     IInstallationFiles files, string folder, BackupManifest backup, BackupSecrets? secrets, RestoreOptions options)
 {
+    private const string Undone = "A restore undoes what happened after the backup. Afterwards, repeat the withdrawals "
+        + "of consent, erasures and deletions since then. People get back their old roles, passwords and second "
+        + "factors, even if they were disabled. In a new database, revoked API keys work again, and a second factor is "
+        + "required only if it was at the backup.";
+
+    private const string WithoutKey = "Without the backup's privacy key, contact details, second factors and the "
+        + "secrets of connectors, destinations, webhooks, chat channels and customer tokens are unreadable. Nobody is "
+        + "recognised by an e-mail address, card, phone or network address from before, and erased customers may come "
+        + "back. Views and other events that the backup has count twice if you send them again.";
+
     public BackupManifest Backup => backup;
+
+    /// <summary>Says what a restore weakens or makes unreadable.</summary>
+    public static string DescribeEffects(bool losesKey) => losesKey ? $"{Undone}\n{WithoutKey}" : Undone;
 
     /// <summary>Verifies the backup and finds its secrets, without changing anything.</summary>
     /// <exception cref="SetupException">The backup or its secrets cannot be used.</exception>
@@ -22,6 +35,11 @@ internal sealed class DataRestore(
         CancellationToken cancellation)
     {
         var backup = await BackupManifest.ReadAsync(folder, report, cancellation);
+        if (!options.SecretsOnly)
+        {
+            report(DescribeEffects(options.WithoutSecrets && !IsSameShop(files, backup)));
+        }
+
         if (options.WithoutSecrets || (IsSameShop(files, backup) && !options.SecretsOnly))
         {
             return new DataRestore(files, folder, backup, null, options);
@@ -40,8 +58,7 @@ internal sealed class DataRestore(
             ? new DataRestore(files, folder, backup, await BackupSecrets.ReadAsync(path, backup, cancellation), options)
             : throw new SetupException(
                 $"The privacy key of the backup is neither here nor in {path}. Name its file: --secrets FILE. If it is "
-                + "lost: --without-secrets. Then nobody is recognised by an e-mail address, card, phone or network "
-                + "address from before, and customers who were erased may come back. Nothing was changed.");
+                + $"lost: --without-secrets. {WithoutKey} Nothing was changed.");
     }
 
     /// <param name="servers">The installation's servers.</param>

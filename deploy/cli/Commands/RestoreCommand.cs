@@ -83,6 +83,7 @@ internal static class RestoreCommand
         string folder, RestoreOptions options, Action<string> report, CancellationToken cancellation)
     {
         var backup = await BackupManifest.ReadAsync(folder, report, cancellation);
+        report(DataRestore.DescribeEffects(options.WithoutSecrets));
         var result = $"The backup is complete: {backup.Events:N0} events, as of {backup.TakenAt:u}"
             + (backup.DescribeMissingModels() is { } warning ? $"\nWarning: {warning}" : "");
         try

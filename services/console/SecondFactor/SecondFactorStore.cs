@@ -2,12 +2,13 @@ using Ecom.Console.Accounts;
 using Ecom.Console.Sessions;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Restores;
 using Npgsql;
 
 namespace Ecom.Console.SecondFactor;
 
 /// <summary>Stores people's second factors, the codes that they have used, and whether a factor is required.</summary>
-internal sealed class SecondFactorStore(NpgsqlDataSource database, TimeProvider clock)
+internal sealed class SecondFactorStore(NpgsqlDataSource database, TimeProvider clock) : IRestoreStep
 {
     private const string IsRequired = "select exists (select from sign_in_policy where require_second_factor)";
 
@@ -38,6 +39,17 @@ internal sealed class SecondFactorStore(NpgsqlDataSource database, TimeProvider 
         await connection.AuditAsync("sign-in-policy", before, policy, cancellation);
         await transaction.CommitAsync(cancellation);
     }
+
+    /// <summary>Keeps requiring a second factor if the replaced shop did.</summary>
+    public async Task RecoverAsync(Restore restore, CancellationToken cancellation) =>
+        await restore.Connection.ExecuteAsync(
+            """
+            insert into sign_in_policy
+            select * from json_populate_recordset(null::sign_in_policy, @kept::json) where require_second_factor
+            on conflict (id) do update set require_second_factor = true
+            """,
+            new { kept = await restore.ReadKeptRowsAsync("sign_in_policy", cancellation) },
+            cancellation);
 
     /// <summary>Replaces a person's key and recovery codes, and ends their locks, link and other sessions.</summary>
     /// <returns>False if the key has changed since it was read.</returns>

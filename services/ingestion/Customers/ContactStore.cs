@@ -38,7 +38,8 @@ internal sealed class ContactStore(
 
     /// <summary>Stores the details of events in the open transaction, after their keys.</summary>
     /// <remarks>Duplicates count too, so that importing a file again fills in the details.</remarks>
-    public Task AddAsync(NpgsqlConnection connection, IEnumerable<ReadEvent> events, CancellationToken cancellation)
+    public async Task AddAsync(
+        NpgsqlConnection connection, IEnumerable<ReadEvent> events, CancellationToken cancellation)
     {
         // An address that is no key of the customer is a placeholder, or someone else's.
         const string Sql = $"""
@@ -58,11 +59,18 @@ internal sealed class ContactStore(
             from detail in List(read.Contact!)
             where detail.Text is not null
             select (Read: read, detail.Field, Text: detail.Text!)).ToArray();
-        return rows is [] ? Task.CompletedTask : connection.ExecuteAsync(
+        if (rows is [])
+        {
+            return;
+        }
+
+        var ids = Array.ConvertAll(rows, row => row.Read.CustomerId!);
+        await DemoteUnreadableAsync(connection, ids, cancellation);
+        await connection.ExecuteAsync(
             Sql,
             new
             {
-                Ids = Array.ConvertAll(rows, row => row.Read.CustomerId),
+                Ids = ids,
                 Fields = Array.ConvertAll(rows, row => row.Field),
                 Values = Array.ConvertAll(rows, row => _cipher.Encrypt(Encoding.UTF8.GetBytes(row.Text))),
                 AreTyped = Array.ConvertAll(rows, row => row.Read.Contact!.AreTyped),
@@ -140,6 +148,22 @@ internal sealed class ContactStore(
     public Task PruneAsync(CancellationToken cancellation) => shop.Description.StoreContacts is false
         ? database.ExecuteAsync(DeleteAll, null, cancellation)
         : Task.CompletedTask;
+
+    // A detail that was encrypted with a lost key loses to any that is sent, however old.
+    private async Task DemoteUnreadableAsync(NpgsqlConnection connection, string[] ids, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update contact_details set is_typed = true, at = '-infinity'
+            where customer_id = any(@ids) and value = any(@values)
+            """;
+
+        var stored = await connection.QueryAsync<byte[]>(
+            "select value from contact_details where customer_id = any(@ids)", new { ids }, cancellation);
+        if (stored.Where(value => Decrypt(value) is null).ToArray() is [_, ..] values)
+        {
+            await connection.ExecuteAsync(Sql, new { ids, values }, cancellation);
+        }
+    }
 
     private string[] Hash(string name) =>
     [

@@ -64,6 +64,8 @@ public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<Shopi
         var foreign = new DataCipher(new() { HashKey = Convert.ToBase64String(new byte[32]) }, "").Encrypt("x"u8);
         await Fixture.Database.ExecuteAsync("update contact_details set value = @foreign", new { foreign }, default);
         Assert.Matches("another Privacy:HashKey", await ReadContactAsync());
+        await PostAsync("/v1/identify", new { userId, timestamp = "2026-02-10T00:00:00Z", traits });
+        Assert.Matches("Neil-Example", await ReadContactAsync());
 
         await PostAsync("/v1/identify", new { userId = $"{Id}-zh", traits = new { name = "王小明 Weiß" } });
         Assert.Matches($"{Id}-zh", await PostAsync("/v1/customers/search", new { text = "ＷＥＩＳＳ\u3000小明" }));

@@ -33,6 +33,7 @@ public sealed class ContainerBackupTests(ManagedServers servers) : IClassFixture
         await AssertFailsAsync("--replace", () => servers.RestoreAsync(backup, mounted));
         await servers.ReadAsync<int>("""
             update console.api_keys set revoked_at = now();
+            insert into console.sign_in_policy (require_second_factor) values (true);
             insert into ingestion.shared_settings values ('keys', '[{}]'), ('shop', '{"name":"Newer"}')
             """);
         await using var biTool = await ConnectBiToolAsync();
@@ -47,6 +48,7 @@ public sealed class ContainerBackupTests(ManagedServers servers) : IClassFixture
         await (await StartConsoleAsync(secrets)).DisposeAsync();
         await (await StartIngestionAsync(secrets)).DisposeAsync();
         Assert.True(await servers.ReadAsync<bool>("select revoked_at is not null from console.api_keys"));
+        Assert.True(await servers.ReadAsync<bool>("select require_second_factor from console.sign_in_policy"));
         Assert.Equal("keys", await servers.ReadAsync<string>(
             "select string_agg(name, ',') from ingestion.shared_settings"));
         Assert.Equal(1, await servers.ReadAsync<int>("select count(*) from pg_database where datname ~ '^ecom'"));
@@ -78,6 +80,36 @@ public sealed class ContainerBackupTests(ManagedServers servers) : IClassFixture
             secrets.Owners.Select(owner => $"update {owner.Schema}.restore_state set stage = 'switching';")));
         await AssertFailsAsync("interrupted", () => StartIngestionAsync(secrets));
         await AssertFailsAsync("interrupted", () => servers.BackUpAsync(new ContainerFiles(secrets)));
+    }
+
+    [Fact]
+    public async Task A_restore_without_the_privacy_key_says_beforehand_that_events_sent_again_count_twice()
+    {
+        var properties = new { product_id = "mug" };
+        var view = new { @event = "Product Viewed", messageId = "first", userId = "ann", properties };
+        var lost = await servers.InstallAsync();
+        lost.Replace(hashKey: Convert.ToBase64String([.. Enumerable.Repeat(byte.MaxValue, 32)]));
+        await ManagedServers.SetUpAsync(lost);
+        await SendAsync(lost);
+        var backup = await servers.BackUpAsync(new ContainerFiles(lost));
+        var (secrets, said) = (await servers.InstallAsync(), "");
+        var options = new RestoreOptions { WithoutSecrets = true, Replace = true };
+
+        var restore = await DataRestore.PrepareAsync(new ContainerFiles(secrets), backup, options, Report, default);
+        await servers.RunAsync(restore, secrets);
+
+        Assert.Matches("accepted", await SendAsync(secrets));
+        Assert.Matches("(?s)repeat.*erasures.*unreadable.*count twice", said);
+
+        void Report(string line) => said += line;
+
+        async Task<string> SendAsync(SecretsFolder folder)
+        {
+            await using var ingestion = await StartIngestionAsync(folder);
+            using var client = ingestion.CreateClient("admin");
+            using var response = await client.PostAsJsonAsync("/v1/track", view);
+            return await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
+        }
     }
 
     private static async Task AssertFailsAsync(string reason, Func<Task> action) =>

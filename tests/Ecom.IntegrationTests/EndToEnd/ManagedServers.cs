@@ -104,6 +104,11 @@ public sealed class ManagedServers : IAsyncLifetime
     {
         var restore = await DataRestore.PrepareAsync(
             new ContainerFiles(secrets), backup, new RestoreOptions { Replace = replace }, _ => { }, default);
+        await RunAsync(restore, secrets);
+    }
+
+    internal async Task RunAsync(DataRestore restore, SecretsFolder secrets)
+    {
         var given = GivenAddresses.FromEnvironment(secrets.Find);
         var addresses = Addresses with { Postgres = given.Postgres!, Redis = given.Redis!, RabbitMq = given.RabbitMq! };
         await restore.RunAsync(addresses, _ => { }, default);
