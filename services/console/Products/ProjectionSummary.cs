@@ -18,6 +18,12 @@ internal static class ProjectionSummary
             _ when stock.CanOrder => $"Without a new order, stock is short from {Format.Day(stock.RunsOutOn)}.",
             var day => $"Stock is short from {Format.Day(day)}, and the product is not reordered for further sales.",
         };
+        if (stock is { CanOrder: true, Stock: 0, BackOrders: 0, Deliveries: [], RunsOutOn: not null, OrderUpTo: < 1 }
+            && !stock.PlannedOrders.Any(order => order.ArrivesOn <= today.AddDays(stock.LeadTimeDays + 28)))
+        {
+            yield return "It is expected to sell too little in the coming weeks for an order now.";
+        }
+
         if (stock.CanOrder && stock.UnitsLost >= 1)
         {
             var lost = (long)Math.Round(stock.UnitsLost, MidpointRounding.AwayFromZero);

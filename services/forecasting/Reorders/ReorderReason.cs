@@ -21,6 +21,7 @@ internal static class ReorderReason
     private static string Due(ReorderProposal proposal)
     {
         var expected = proposal.ExpectedDemand ?? Round(proposal.ReorderPoint - proposal.SafetyStock);
+        var demand = expected > 0 ? Count(expected) : "less than one";
         var safety = Round(proposal.SafetyStock);
         var position = Position(proposal.Stock, proposal.UnderWay);
         var owed = proposal.BackOrders > 0 ? $", {Count(proposal.BackOrders)} owed to customers" : "";
@@ -31,7 +32,7 @@ internal static class ReorderReason
             ? $" The supplier next takes orders on {Day(next, proposal)}."
             : "";
         var limit = proposal.SafetyStockLimited
-            ? " The safety stock is limited because it sells slowly; set its own service level to keep more."
+            ? " The safety stock is limited in proportion to its sales; set its own service level to keep more."
             : "";
         var late = proposal.Late switch
         {
@@ -40,7 +41,7 @@ internal static class ReorderReason
             var units => $" {Count(units)} ordered units are late.",
         };
         return $"{char.ToUpperInvariant(position[0])}{position[1..]}{owed}; "
-            + $"{Count(expected)} expected to sell {Until(proposal)}{returns}{reserve}."
+            + $"{demand} expected to sell {Until(proposal)}{returns}{reserve}."
             + RunsOut(proposal) + gap + Lasts(proposal) + orderDay + late + limit;
     }
 

@@ -12,7 +12,7 @@ namespace Ecom.UnitTests.Forecasting;
 [Trait("Category", "Slow")]
 public sealed class StockSentenceTests
 {
-    private const string Number = @"([\d,]*\d|[Nn]one)";
+    private const string Number = @"(less than one|[\d,]*\d|[Nn]one)";
     private const string Date = @"(\d+ [A-Z]\w+(?: \d{4})?)";
 
     private static readonly DateOnly _today = new(2027, 1, 1);
@@ -48,6 +48,7 @@ public sealed class StockSentenceTests
         Check("No shortage", _ => lost.Sum() < 1 && sent.BackOrders == 0 && sent.UnitsLost == 0);
         Check("not reordered", _ => review.Order.Needed <= sent.BackOrders && sent.OrderBy is null);
         Check($"waiting for {Number}", said => said[0] == stock.BackOrders);
+        Check("too little", _ => !review.IsDue && review.Product.Projection.Outlook.Sum(0, 8) < 1);
         Check("new order|An order today", _ => !review.Product.IsCleared);
         Check($"order by {Date}", said => stock.Calendar.TakesOrders(said[0]));
         CheckShortage(review);
@@ -110,7 +111,7 @@ public sealed class StockSentenceTests
     // Returns a number, or a date as days from today.
     private static int Parse(string text) => text.Split(' ') switch
     {
-        ["none" or "None"] => 0,
+        ["none" or "None"] or ["less", "than", "one"] => 0,
         [_] => int.Parse(text, NumberStyles.AllowThousands, CultureInfo.InvariantCulture),
         [_, _] => Parse($"{text} {_today.Year}"),
         _ => DateOnly.Parse(text, CultureInfo.InvariantCulture).DayNumber - _today.DayNumber,
@@ -119,7 +120,7 @@ public sealed class StockSentenceTests
     private static ProductStock Draw(int seed)
     {
         var random = new Random(seed);
-        var (id, rate) = ($"p{seed}", MathF.Pow(10, (3.5f * random.NextSingle()) - 1.5f));
+        var (id, rate) = ($"p{seed}", MathF.Pow(10, (4.5f * random.NextSingle()) - 2.5f));
         var (first, end) = OneIn(3) ? (random.Next(-50, 150), random.Next(150, 300)) : (0, 900);
         var (closed, delivery, share) = (random.Next(-10, 60), random.Next(-10, 120), 0.04 * random.NextDouble());
         float[] demand = [.. Enumerable.Range(0, 900).Select(day => day >= first && day < end ? rate : 0.0005f)];
