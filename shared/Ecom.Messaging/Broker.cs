@@ -21,6 +21,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
     private readonly SemaphoreSlim _inspecting = new(1, 1);
     private readonly Outage _tlsFailures = new();
     private IConnection? _connection;
+    private ITcpClient? _socket;
     private IChannel? _inspection;
     private volatile bool _isBlocked;
 
@@ -132,10 +133,16 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
         _inspecting.Dispose();
     }
 
-    // Closing throws if the broker does not respond to that either.
-    private Task CloseAsync() => Interlocked.Exchange(ref _connection, null) is { } connection
-        ? Task.WhenAny(connection.DisposeAsync().AsTask())
-        : Task.CompletedTask;
+    // If the broker does not respond to the closing either, the client throws and leaves its socket open.
+    private async Task CloseAsync()
+    {
+        var socket = _socket;
+        if (Interlocked.Exchange(ref _connection, null) is { } connection)
+        {
+            await Task.WhenAny(connection.DisposeAsync().AsTask());
+            socket?.Dispose();
+        }
+    }
 
     private Task SetBlocked(bool isBlocked)
     {
@@ -161,6 +168,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
             await CloseAsync();
             var factory = MessagingExtensions.GetAddress(configuration).CreateFactory();
             factory.ClientProvidedName = $"{identity.Name} inspection";
+            factory.SocketFactory = family => _socket = ConnectionFactoryBase.DefaultSocketFactory(family);
 
             // Health requests wait for this timeout.
             factory.RequestedConnectionTimeout = TimeSpan.FromSeconds(3);

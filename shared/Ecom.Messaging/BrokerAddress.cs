@@ -8,6 +8,11 @@ namespace Ecom;
 /// <remarks>The command compiles this file too.</remarks>
 internal sealed partial class BrokerAddress
 {
+    /// <summary>
+    /// The broker closes a silent connection after two to three of these periods, and the client after three to four.
+    /// </summary>
+    public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(12);
+
     private BrokerAddress(Uri[] nodes) => Nodes = nodes;
 
     /// <summary>The URL of each node. All have the same scheme, user and virtual host.</summary>
@@ -33,6 +38,7 @@ internal sealed partial class BrokerAddress
         Uri = Nodes[0],
         EndpointResolverFactory = _ => new DefaultEndpointResolver(CreateEndpoints()),
         AutomaticRecoveryEnabled = false,
+        RequestedHeartbeat = Heartbeat,
     };
 
     /// <summary>

@@ -111,6 +111,7 @@ public static class MessagingExtensions
             broker.Host(address.Nodes[0], host => host.OnRefreshConnectionFactory = factory =>
             {
                 factory.EndpointResolverFactory = address.CreateFactory().EndpointResolverFactory;
+                factory.RequestedHeartbeat = BrokerAddress.Heartbeat;
                 return wait.UntilListeningAsync(address);
             });
             broker.ConfigureEndpoints(context, QueueNames(context.GetRequiredService<ServiceIdentity>()));

@@ -42,6 +42,7 @@ internal sealed class StorageExceptionHandler(IProblemDetailsService problems, N
         var title = exception is RedisException or RedisTimeoutException
             ? "Redis cannot be reached"
             : PostgresFailure.Describe(exception);
-        return title is not null && await UnavailableDependency.TryWriteAsync(problems, httpContext, exception, title);
+        return title is not null && await UnavailableDependency.TryWriteAsync(
+            problems, httpContext, exception, title, mayTakeEffect: exception is SilentPostgresException);
     }
 }

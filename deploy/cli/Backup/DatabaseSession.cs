@@ -1,3 +1,4 @@
+using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Setup;
 using Npgsql;
@@ -20,11 +21,19 @@ internal sealed class DatabaseSession(NpgsqlConnection connection, CancellationT
             Pooling = false,
             CommandTimeout = 0,
         };
+        PostgresAddress.UseTcpKeepAlive(settings);
         var session = new DatabaseSession(new NpgsqlConnection(settings.ConnectionString), cancellation);
         try
         {
             await session.Connection.OpenAsync(cancellation);
-            await session.RunAsync("set statement_timeout = 0; set idle_in_transaction_session_timeout = 0");
+
+            // A backup on a lost machine must not keep its lock and its snapshot.
+            string[] limits =
+            [
+                "statement_timeout = 0", "idle_in_transaction_session_timeout = 0",
+                .. ServiceDatabase.KeepAliveSettings, ServiceDatabase.ReplyTimeout,
+            ];
+            await session.RunAsync(string.Concat(limits.Select(setting => $"set {setting};")));
             return session;
         }
         catch

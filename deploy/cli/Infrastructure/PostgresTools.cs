@@ -73,9 +73,15 @@ internal sealed class PostgresTools(string administrator)
         }
 
         var settings = new NpgsqlConnectionStringBuilder(administrator) { Database = database, Pooling = false };
+        var quoted = database.Replace(@"\", @"\\", StringComparison.Ordinal)
+            .Replace("'", @"\'", StringComparison.Ordinal);
         var start = new ProcessStartInfo(
             Find(program, await SelectHostAsync(settings, cancellation)),
-            ["--no-password", $"--dbname={database}", .. arguments]);
+            ["--no-password", $"--dbname=dbname='{quoted}' keepalives_idle=10 keepalives_interval=2", .. arguments]);
+
+        // Both sides notice a lost peer. Replies have no time limit, because a dump may wait for a slow disk.
+        start.Environment["PGOPTIONS"] = string.Concat(ServiceDatabase.KeepAliveSettings.Select(one => $"-c {one} "))
+            + Environment.GetEnvironmentVariable("PGOPTIONS");
         foreach (var (name, value) in Variables(settings))
         {
             start.Environment[name] = value;

@@ -104,7 +104,7 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
         # The title would be written over the environment, by which the process is found.
         set-proc-title no
         {DeploymentFiles.ReadText("redis.conf")}
-        {(durable ? "" : "appendonly no\ndatabases 512")}
+        {(durable ? "" : "appendonly no\ndatabases 512\ntimeout 0")}
         {moreSettings}
 
         """;

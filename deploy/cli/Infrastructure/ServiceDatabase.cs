@@ -19,7 +19,14 @@ internal sealed record SchemaOwner(string Schema, string Role, string Password)
 /// <summary>Creates databases, roles and schemas idempotently.</summary>
 internal static class ServiceDatabase
 {
+    /// <summary>Ends the session of a client that has not taken a reply for 25 seconds.</summary>
+    public const string ReplyTimeout = "tcp_user_timeout=25000";
+
     private const string FindDatabase = "select 1 from pg_database where datname = $1";
+
+    /// <summary>With these settings, the server ends the idle session of a lost client after 25 seconds.</summary>
+    public static readonly string[] KeepAliveSettings =
+        ["tcp_keepalives_idle=10", "tcp_keepalives_interval=5", "tcp_keepalives_count=3"];
 
     // Some managed servers have no database named postgres.
     private static readonly string[] _maintenance = ["postgres", "defaultdb", "template1"];
@@ -147,14 +154,31 @@ internal static class ServiceDatabase
         await RunAsync(connection, $"grant {role} to current_user", cancellation);
         await RunAsync(connection, $"create schema if not exists {schema} authorization {role}", cancellation);
         await RunAsync(connection, $"grant connect, temporary on database {Quoted(database)} to {role}", cancellation);
-        await RunAsync(
-            connection, $"alter role {role} in database {Quoted(database)} set search_path = {schema}", cancellation);
 
-        // Starting parallel workers takes longer than reading the few rows of a request or a batch.
-        await RunAsync(
-            connection,
-            $"alter role {role} in database {Quoted(database)} set parallel_setup_cost = 20000",
-            cancellation);
+        // The role's defaults also apply behind a pooler, which would refuse or mix up the settings of a session.
+        string[] defaults =
+        [
+            $"search_path = {schema}",
+
+            // Starting parallel workers takes longer than reading the few rows of a request or a batch.
+            "parallel_setup_cost = 20000",
+            .. KeepAliveSettings,
+            ReplyTimeout,
+
+            // The kernel of a frozen process still responds, and so does a pooler.
+            "idle_in_transaction_session_timeout = '40s'",
+        ];
+        var set = $"alter role {role} in database {Quoted(database)} set";
+        await RunAsync(connection, string.Concat(defaults.Select(setting => $"{set} {setting};")), cancellation);
+        try
+        {
+            // Otherwise a statement that runs or waits for a lock keeps its own locks after its client is gone.
+            await RunAsync(connection, $"{set} client_connection_check_interval = '5s'", cancellation);
+        }
+        catch (PostgresException failure) when (failure.SqlState == PostgresErrorCodes.InvalidParameterValue)
+        {
+            // A server on Windows cannot check this.
+        }
     }
 
     private static async Task<bool> ExistsAsync(

@@ -29,7 +29,8 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
             order by at, id, line
             """;
 
-        await using var command = CreateCommand(sql, kinds, from);
+        await using var connection = await database.OpenSlowReaderAsync(cancellation);
+        await using var command = Bind(new NpgsqlCommand(sql, connection), kinds, from);
         command.Parameters.Add(new() { Value = before.UtcDateTime, NpgsqlDbType = NpgsqlDbType.TimestampTz });
         await using var row = await command.ExecuteReaderAsync(cancellation);
         while (await row.ReadAsync(cancellation))
@@ -50,7 +51,8 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
     public async Task<long> CountAsync(
         IEnumerable<ShopEventKind> kinds, DateTimeOffset from, CancellationToken cancellation)
     {
-        await using var command = CreateCommand($"select count(*) from shop_events where {IsWanted}", kinds, from);
+        await using var command = Bind(
+            database.CreateCommand($"select count(*) from shop_events where {IsWanted}"), kinds, from);
         return (long)(await command.ExecuteScalarAsync(cancellation))!;
     }
 
@@ -60,16 +62,23 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
             "select exists (select from changed_orders where position >= @position)", new { position }, cancellation);
 
     /// <summary>Streams the messages recorded since a position, in no particular order.</summary>
-    public IAsyncEnumerable<RecordedMessage> MessagesSinceAsync(long position, CancellationToken cancellation)
+    public async IAsyncEnumerable<RecordedMessage> MessagesSinceAsync(
+        long position, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        var command = database.CreateCommand($"""
+        var sql = $"""
             select {EventRow.Columns}
             from shop_events
             where position >= $1
             order by message_id, at, id, line
-            """);
+            """;
+
+        await using var connection = await database.OpenSlowReaderAsync(cancellation);
+        var command = new NpgsqlCommand(sql, connection);
         command.Parameters.Add(new NpgsqlParameter<long> { TypedValue = position });
-        return GroupMessagesAsync(command, cancellation);
+        await foreach (var message in GroupMessagesAsync(command, cancellation))
+        {
+            yield return message;
+        }
     }
 
     /// <summary>Streams history as messages, ordered by id.</summary>
@@ -107,7 +116,7 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
         while (after != last)
         {
             var end = await database.ExecuteScalarAsync<Guid>(EndOfPage, new { after, last, page }, cancellation);
-            var command = CreateCommand(sql, kinds, from);
+            var command = Bind(database.CreateCommand(sql), kinds, from);
             command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = after });
             command.Parameters.Add(new NpgsqlParameter<Guid> { TypedValue = end });
             foreach (var message in await GroupMessagesAsync(command, cancellation).ToListAsync(cancellation))
@@ -187,9 +196,8 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
             Sql, new { Kinds = Enum.GetNames<ShopEventKind>() }, cancellation);
     }
 
-    private NpgsqlCommand CreateCommand(string sql, IEnumerable<ShopEventKind> kinds, DateTimeOffset from)
+    private static NpgsqlCommand Bind(NpgsqlCommand command, IEnumerable<ShopEventKind> kinds, DateTimeOffset from)
     {
-        var command = database.CreateCommand(sql);
         command.CommandTimeout = 0;
         command.Parameters.Add(new() { Value = kinds.Select(kind => kind.ToString()).ToArray() });
         command.Parameters.Add(new() { Value = from.UtcDateTime, NpgsqlDbType = NpgsqlDbType.TimestampTz });

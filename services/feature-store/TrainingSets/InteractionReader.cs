@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 using Ecom.Features;
+using Ecom.Storage.Postgres;
 using Npgsql;
 using NpgsqlTypes;
 
@@ -89,7 +90,8 @@ internal sealed class InteractionReader(NpgsqlDataSource database)
             order by e.at, e.id, e.line
             """;
 
-        await using var command = Command(Sql, after, before);
+        await using var connection = await database.OpenSlowReaderAsync(cancellation);
+        await using var command = Command(connection, Sql, after, before);
         command.Parameters.Insert(0, new() { Value = kinds.Select(kind => kind.ToString()).ToArray() });
         await using var row = await command.ExecuteReaderAsync(cancellation);
         while (await row.ReadAsync(cancellation))
@@ -113,7 +115,8 @@ internal sealed class InteractionReader(NpgsqlDataSource database)
     public async IAsyncEnumerable<OrderRow> OrdersAsync(
         DateTimeOffset? after, DateTimeOffset? before, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await using var command = Command(OrdersSql, after, before);
+        await using var connection = await database.OpenSlowReaderAsync(cancellation);
+        await using var command = Command(connection, OrdersSql, after, before);
         await using var row = await command.ExecuteReaderAsync(cancellation);
         OrderRow? order = null;
         var lines = new List<OrderRowLine>();
@@ -139,10 +142,10 @@ internal sealed class InteractionReader(NpgsqlDataSource database)
         }
     }
 
-    private NpgsqlCommand Command(string sql, DateTimeOffset? after, DateTimeOffset? before)
+    private static NpgsqlCommand Command(
+        NpgsqlConnection connection, string sql, DateTimeOffset? after, DateTimeOffset? before)
     {
-        var command = database.CreateCommand(sql);
-        command.CommandTimeout = 0;
+        var command = new NpgsqlCommand(sql, connection) { CommandTimeout = 0 };
         foreach (var bound in new[] { after ?? DateTimeOffset.UnixEpoch, before ?? _end })
         {
             command.Parameters.Add(new() { Value = bound.UtcDateTime, NpgsqlDbType = NpgsqlDbType.TimestampTz });

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Ecom.Features;
+using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.FeatureStore.TrainingSets;
@@ -70,8 +71,8 @@ internal sealed class VisitReader(NpgsqlDataSource database)
     public async IAsyncEnumerable<VisitRow> ReadAsync(
         DateTimeOffset? after, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        await using var command = database.CreateCommand(ByHour);
-        command.CommandTimeout = 0;
+        await using var connection = await database.OpenSlowReaderAsync(cancellation);
+        await using var command = new NpgsqlCommand(ByHour, connection) { CommandTimeout = 0 };
         command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = _kinds });
         command.Parameters.Add(new NpgsqlParameter<DateTime>
         {

@@ -111,7 +111,7 @@ internal sealed class BacktestStore(
         var memory = used.Counters.Count == 0 ? null : await CountBeforeAsync(used.Counters, from, cancellation);
         var current = await policies.ReadCurrentAsync(cancellation);
         var test = new Backtest(rule);
-        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var connection = await database.OpenSlowReaderAsync(cancellation);
         var rows = connection.QueryUnbufferedAsync<Row>(
             InPeriod,
             new { From = from.UtcDateTime, To = to.UtcDateTime, KnownAt = knownAt.UtcDateTime, MaxPayments },

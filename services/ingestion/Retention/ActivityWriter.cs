@@ -60,7 +60,7 @@ internal sealed class ActivityWriter(NpgsqlDataSource database, ErasedIds erased
         const string Save =
             "insert into activity_progress values (true, @at) on conflict (only_row) do update set read_until = @at";
 
-        await using var reading = await database.OpenConnectionAsync(cancellation);
+        await using var reading = await database.OpenSlowReaderAsync(cancellation);
         await using var connection = await database.OpenConnectionAsync(cancellation);
         var people = reading.QueryUnbufferedAsync<string>(query, new { at }, commandTimeout: 0);
         await foreach (var batch in people.Chunk(2_000).WithCancellation(cancellation))

@@ -115,7 +115,7 @@ internal sealed class AudienceScanStore(
         var values = new CustomerValueReader(fields, rule.Features, forAll: true);
         var filter = new ConditionQuery(values, rule.Expression);
         var moves = new List<AudienceMove>();
-        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var connection = await database.OpenSlowReaderAsync(cancellation);
         await using var command = new NpgsqlCommand(
             $"""
             {UseHashJoins}

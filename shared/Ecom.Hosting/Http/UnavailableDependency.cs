@@ -16,7 +16,11 @@ public sealed class UnavailableDependency(IProblemDetailsService problems) : IEx
 
     /// <summary>Writes the 503 response, with a title that names the unavailable dependency.</summary>
     public static ValueTask<bool> TryWriteAsync(
-        IProblemDetailsService problems, HttpContext httpContext, Exception exception, string title)
+        IProblemDetailsService problems,
+        HttpContext httpContext,
+        Exception exception,
+        string title,
+        bool mayTakeEffect = false)
     {
         httpContext.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
         httpContext.Response.Headers.RetryAfter = RetrySeconds;
@@ -28,7 +32,9 @@ public sealed class UnavailableDependency(IProblemDetailsService problems) : IEx
             {
                 Status = StatusCodes.Status503ServiceUnavailable,
                 Title = title,
-                Detail = "Nothing was changed. Try again after the seconds in Retry-After.",
+                Detail = mayTakeEffect
+                    ? "The request may still take effect. Repeat it with the same id after the seconds in Retry-After."
+                    : "Nothing was changed. Try again after the seconds in Retry-After.",
             },
         });
     }

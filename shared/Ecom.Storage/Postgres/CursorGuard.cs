@@ -1,5 +1,3 @@
-using Ecom.Hosting.Jobs;
-using Microsoft.Extensions.Hosting;
 using Npgsql;
 
 namespace Ecom.Storage.Postgres;
@@ -71,33 +69,11 @@ internal sealed class CursorGuard(IEnumerable<CursorFeed> feeds)
         }
     }
 
-    /// <summary>
-    /// Turns the guard on right after the migrations. It also checks every second, because a pooler can keep
-    /// connections open during a failover.
-    /// </summary>
-    internal sealed class Watch(CursorGuard guard, NpgsqlDataSource database) : BackgroundService
+    /// <summary>Checks the server now. The first call, right after the migrations, turns the guard on.</summary>
+    public async Task CheckAsync(NpgsqlDataSource database, CancellationToken cancellation)
     {
-        public override async Task StartAsync(CancellationToken cancellationToken)
-        {
-            guard._isMigrated = true;
-            await CheckAsync(cancellationToken);
-            await base.StartAsync(cancellationToken);
-        }
-
-        protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-        {
-            var ticks = new SharedTicks(TimeSpan.FromSeconds(1));
-            while (await ticks.WaitAsync(stoppingToken))
-            {
-                // The health check reports an outage.
-                await CheckAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
-        }
-
-        private async Task CheckAsync(CancellationToken cancellation)
-        {
-            await using var command = database.CreateCommand(guard._sql);
-            await command.ExecuteNonQueryAsync(cancellation);
-        }
+        _isMigrated = true;
+        await using var command = database.CreateCommand(_sql);
+        await command.ExecuteNonQueryAsync(cancellation);
     }
 }

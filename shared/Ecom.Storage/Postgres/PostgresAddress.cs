@@ -21,6 +21,16 @@ internal static class PostgresAddress
         return settings;
     }
 
+    /// <summary>Makes a wait for a lost server end after 28 seconds, even if the statement has no time limit.</summary>
+    public static void UseTcpKeepAlive(NpgsqlConnectionStringBuilder settings)
+    {
+        // Linux sends nine probes. Npgsql would try to set these options on a Unix socket too.
+        if (settings.TcpKeepAliveTime == 0 && settings.Host?.IndexOfAny(['/', '@']) is not >= 0)
+        {
+            (settings.TcpKeepAliveTime, settings.TcpKeepAliveInterval) = (10, 2);
+        }
+    }
+
     /// <summary>Returns why TLS failed, or null if the connection failed for another reason.</summary>
     /// <remarks>Npgsql verifies certificates itself, and does not say which check failed.</remarks>
     public static string? DescribeTlsFailure(Exception error) => ServerCertificate.DescribeFailure(error) switch

@@ -4,10 +4,21 @@ using Npgsql;
 
 namespace Ecom.Storage.Postgres;
 
-/// <summary>Checks that PostgreSQL responds and accepts writes. A service with a fallback stays ready.</summary>
+/// <summary>
+/// Checks that PostgreSQL responds, accepts writes and has a free connection. A service with a fallback stays ready.
+/// </summary>
 internal sealed class PostgresCheck(NpgsqlDataSource database, bool needsWrites, bool hasFallback) : IHealthCheck
 {
     private const string Unavailable = "PostgreSQL is down or slow; the service responds without it.";
+    private const string Full = "PostgreSQL has no free connections.";
+
+    // Every role may see these two columns of all sessions. The server's own processes lack one of them.
+    private const string Sql = """
+        select current_setting('transaction_read_only')::boolean,
+            count(*) >= current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+                - coalesce(current_setting('reserved_connections', true)::int, 0)
+        from pg_stat_get_activity(null) where datid is not null and usesysid is not null
+        """;
 
     // Load balancers often wait for only a second.
     private static readonly TimeSpan _timeout = TimeSpan.FromMilliseconds(500);
@@ -48,7 +59,9 @@ internal sealed class PostgresCheck(NpgsqlDataSource database, bool needsWrites,
             if (_query is not { IsCompleted: false })
             {
                 (_hasFailed, _startedAt) = (_query is { IsFaulted: true }, Stopwatch.GetTimestamp());
-                _query = QueryAsync(CancellationToken.None);
+
+                // A connection that is waiting for the reply to a keep-alive message blocks its next user.
+                _query = Task.Run(() => QueryAsync(CancellationToken.None));
             }
 
             return _query;
@@ -57,17 +70,22 @@ internal sealed class PostgresCheck(NpgsqlDataSource database, bool needsWrites,
 
     private async Task<HealthCheckResult> QueryAsync(CancellationToken cancellation)
     {
-        await using var command = database.CreateCommand("show transaction_read_only");
+        var failed = hasFallback ? HealthStatus.Degraded : HealthStatus.Unhealthy;
         try
         {
-            if (await command.ExecuteScalarAsync(cancellation) is "off")
+            var (isReadOnly, isFull) = await database.QuerySingleAsync<(bool, bool)>(Sql, null, cancellation);
+            if (!isReadOnly)
             {
-                return HealthCheckResult.Healthy();
+                return isFull ? HealthCheckResult.Degraded(Full) : HealthCheckResult.Healthy();
             }
+        }
+        catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.TooManyConnections)
+        {
+            return new(failed, Full, error);
         }
         catch (NpgsqlException error) when (PostgresAddress.DescribeTlsFailure(error) is { } reason)
         {
-            return new(hasFallback ? HealthStatus.Degraded : HealthStatus.Unhealthy, $"{reason}.", error);
+            return new(failed, $"{reason}.", error);
         }
 
         // A session keeps the read-only setting it started with, so the next check needs a new one.

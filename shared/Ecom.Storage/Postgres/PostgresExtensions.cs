@@ -49,7 +49,9 @@ public static class PostgresExtensions
         builder.Services.AddSingleton(services => CreateDataSource(configured, services));
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
         builder.Services.AddHostedService(services => services.GetRequiredService<Migrator>());
-        builder.Services.AddSingleton<CursorGuard>().AddHostedService<CursorGuard.Watch>();
+        builder.Services.AddSingleton<CursorGuard>().AddSingleton(services => new PostgresWatch(
+            services.GetRequiredService<CursorGuard>(), services.GetRequiredService<NpgsqlDataSource>()));
+        builder.Services.AddHostedService(services => services.GetRequiredService<PostgresWatch>());
         builder.Services.AddSingleton(CursorFeed.FromColumn("merged_customers", "number"));
         builder.Services.AddHostedService<RestoreRecovery>();
         SharedSettings.AddFollowers(builder);
@@ -91,6 +93,11 @@ public static class PostgresExtensions
         // itself. Resetting each session before reuse took a twentieth of the server's time.
         connection.NoResetOnClose = true;
         connection.ApplicationName ??= identity.Name;
+
+        // The server ends a transaction in which it hears nothing for 40 seconds. Npgsql's keep-alive messages restart
+        // that time, so it only runs out for a process that is frozen or lost.
+        connection.KeepAlive = connection.KeepAlive is > 0 and < 10 ? connection.KeepAlive : 10;
+        PostgresAddress.UseTcpKeepAlive(connection);
 
         // Without a name, every span would carry the connection string.
         var source = new NpgsqlDataSourceBuilder(connection.ConnectionString) { Name = identity.Name };

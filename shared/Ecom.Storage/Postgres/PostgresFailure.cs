@@ -8,6 +8,8 @@ namespace Ecom.Storage.Postgres;
 /// </summary>
 public static class PostgresFailure
 {
+    private const string IdleInTransaction = "25P03";
+
     /// <summary>Describes a server failure as a human-readable title.</summary>
     /// <returns>
     /// Null if the error is not a server failure, such as a statement that can never succeed or an error unrelated to
@@ -16,6 +18,7 @@ public static class PostgresFailure
     public static string? Describe(Exception error) => error switch
     {
         PostgresException failure => Describe(failure),
+        SilentPostgresException => "PostgreSQL does not respond",
         NpgsqlException => PostgresAddress.DescribeTlsFailure(error) ?? "PostgreSQL cannot be reached",
         _ => null,
     };
@@ -43,6 +46,7 @@ public static class PostgresFailure
         PostgresErrorCodes.OutOfMemory => "PostgreSQL is out of memory",
         PostgresErrorCodes.TooManyConnections => "PostgreSQL has no connection left",
         PostgresErrorCodes.AdminShutdown or PostgresErrorCodes.CrashShutdown => "PostgreSQL is shutting down",
+        IdleInTransaction => "PostgreSQL has ended a stalled transaction",
         PostgresErrorCodes.CannotConnectNow => "PostgreSQL is starting",
         PostgresErrorCodes.IoError or PostgresErrorCodes.SystemError => "PostgreSQL cannot use its files",
         _ => failure.IsTransient ? "PostgreSQL is busy" : null,

@@ -108,6 +108,30 @@ public static class Queries
         return await connection.ExecuteScalarAsync<T>(sql, arguments, cancellation, timeoutSeconds);
     }
 
+    /// <summary>Opens a connection for a query whose rows are read at the pace of other work.</summary>
+    /// <remarks>
+    /// The server cannot tell such a reader from a frozen one, so its limits are lifted in a transaction that ends with
+    /// the connection. Don't write or take locks in it.
+    /// </remarks>
+    public static async Task<NpgsqlConnection> OpenSlowReaderAsync(
+        this NpgsqlDataSource database, CancellationToken cancellation)
+    {
+        const string Sql = "set local tcp_user_timeout = 0; set local idle_in_transaction_session_timeout = 0";
+
+        var connection = await database.OpenConnectionAsync(cancellation);
+        try
+        {
+            await connection.BeginTransactionAsync(cancellation);
+            await connection.ExecuteAsync(Sql, null, cancellation);
+            return connection;
+        }
+        catch
+        {
+            await connection.DisposeAsync();
+            throw;
+        }
+    }
+
 #pragma warning disable RS0030 // This is the place where commands are made.
     private static CommandDefinition Command(
         string sql, object? arguments, CancellationToken cancellation, int? timeoutSeconds = null) =>

@@ -26,6 +26,11 @@ internal static class RedisAddress
         var options = ConfigurationOptions.Parse(
             caFile is null ? text : $"checkCertificateRevocation=false,{others},ssl=true");
 
+        // The client reconnects if a ping gets no reply, and Ecom's Redis closes a connection that stays idle. It would
+        // exempt a subscriber, and only the client's own failover commands use that channel.
+        options.KeepAlive = options.KeepAlive is > 0 and < 10 ? options.KeepAlive : 10;
+        options.ConfigurationChannel = "";
+
         // With this variable, the client verifies certificates in its own way.
         if (caFile is not null || Environment.GetEnvironmentVariable("SERedis_IssuerCertPath") is null)
         {
