@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using System.Net.Sockets;
 using System.Text.Json;
+using Ecom.Hosting.Http;
 using Ecom.Training.Data;
 using Ecom.Training.DataChecks;
 using Ecom.Training.Tasks;
@@ -65,7 +67,8 @@ internal static class TrainingChild
         var address = Environment.GetEnvironmentVariable(DataFeed.GetVariableName(feed.Service))
             ?? throw new TrainingException($"Services:{feed.Service}, the address of the {feed.ServiceTitle}, is not "
                 + "configured. Set it and start again.");
-        using var http = new HttpClient
+        var sockets = new SocketsHttpHandler { ConnectCallback = ConnectAsync };
+        using var http = new HttpClient(new StallHandler(TimeProvider.System) { InnerHandler = sockets })
         {
             BaseAddress = new Uri(address.TrimEnd('/') + "/"),
             Timeout = Timeout.InfiniteTimeSpan,
@@ -77,6 +80,26 @@ internal static class TrainingChild
         // The version must not be registered before its bytes are on disk.
         artefact.Flush(flushToDisk: true);
         return result;
+    }
+
+    // The first row can take any time, because the history is sorted first. Keep-alive probes notice a lost peer.
+    private static async ValueTask<Stream> ConnectAsync(
+        SocketsHttpConnectionContext context, CancellationToken cancellation)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        try
+        {
+            socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 10);
+            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, 2);
+            await socket.ConnectAsync(context.DnsEndPoint, cancellation);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
     }
 
     // Standard input closes whenever the parent dies. Another replica then takes over the run, and no one would receive

@@ -47,6 +47,7 @@ public static class ServiceClients
 
     private static IHttpClientBuilder WithResilience(IHttpClientBuilder client)
     {
+        client.AddHttpMessageHandler(services => new StallHandler(services.GetRequiredService<TimeProvider>()));
         client.AddStandardResilienceHandler(resilience =>
         {
             resilience.AttemptTimeout.Timeout = TimeSpan.FromSeconds(60);
