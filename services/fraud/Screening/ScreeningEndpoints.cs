@@ -9,6 +9,7 @@ using Ecom.Shops;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Lookups;
 using Ecom.Shops.Privacy;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Extensions.Options;
@@ -50,6 +51,7 @@ internal static class ScreeningEndpoints
     private static async Task<Results<Ok<CheckoutResponse>, ValidationProblem, ProblemHttpResult>> Assess(
         HttpRequest http,
         FraudEngine engine,
+        PostgresWatch postgres,
         PersonalData personal,
         PaymentLookups lookups,
         Shop shop,
@@ -87,7 +89,7 @@ internal static class ScreeningEndpoints
 
         var payment = request.ToPayment(shop.BaseCurrency, personal, now, lookups) with { Fields = fields };
         var (canStepUp, result) = (request.CanStepUp == true, BankResult.From(payment));
-        var decision = await engine.DecideAsync(payment, Arrival.Request, cancellation, canStepUp);
+        var decision = await postgres.WaitAsync(engine.DecideAsync(payment, Arrival.Request, cancellation, canStepUp));
         var isRetry = decision is { Arrival: Arrival.Request, Revisions: [var first, ..] } && first.Result == result;
         var shown = isRetry ? decision.GetFirst() : decision;
         return TypedResults.Ok(CheckoutResponse.From(shown, canStepUp).Under(payment.PaymentId) with
@@ -108,6 +110,7 @@ internal static class ScreeningEndpoints
         string paymentId,
         BankResultRequest request,
         FraudEngine engine,
+        PostgresWatch postgres,
         DecisionStore decisions,
         CancellationToken cancellation)
     {
@@ -117,7 +120,10 @@ internal static class ScreeningEndpoints
         }
 
         var (id, result) = (CleanText.Clean(CleanText.ForLookup(paymentId)) ?? "", request.ToResult());
-        if (await engine.ReviseAsync(id, result, Arrival.Request, cancellation) is not { } decision)
+
+        // Its first query can block its thread while PostgreSQL is silent.
+        var revising = Task.Run(() => engine.ReviseAsync(id, result, Arrival.Request, cancellation), cancellation);
+        if (await postgres.WaitAsync(revising) is not { } decision)
         {
             return TypedResults.Problem(
                 title: "Unknown payment",

@@ -17,13 +17,16 @@ internal sealed partial class EventWriter : BackgroundService
     private const int MaxAttempts = 3;
 
     private readonly EventGroupWriter _group;
+    private readonly PostgresWatch _postgres;
     private readonly int _maxEvents;
     private readonly ILogger<EventWriter> _logger;
     private readonly Channel<Submission> _waiting;
 
-    public EventWriter(EventGroupWriter group, IOptions<IngestionOptions> options, ILogger<EventWriter> logger)
+    public EventWriter(
+        EventGroupWriter group, PostgresWatch postgres, IOptions<IngestionOptions> options, ILogger<EventWriter> logger)
     {
         _group = group;
+        _postgres = postgres;
         _maxEvents = options.Value.MaxGroupEvents;
         _logger = logger;
         _waiting = Channel.CreateBounded<Submission>(
@@ -47,6 +50,22 @@ internal sealed partial class EventWriter : BackgroundService
             : null;
     }
 
+    /// <summary>Writes an event whose sender cannot wait for a silent database.</summary>
+    /// <inheritdoc cref="WriteAsync" path="/returns"/>
+    /// <exception cref="SilentPostgresException">The event is dropped, unless its transaction has begun.</exception>
+    public async Task<IReadOnlyList<EventOutcome>?> WriteOneAsync(ReadEvent read)
+    {
+        var submission = new Submission([read], Activity.Current);
+        try
+        {
+            return _waiting.Writer.TryWrite(submission) ? await _postgres.WaitAsync(submission.Written.Task) : null;
+        }
+        finally
+        {
+            submission.Written.TrySetCanceled();
+        }
+    }
+
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         // Queued requests are still written. Later ones are rejected as if the queue were full.
@@ -68,11 +87,17 @@ internal sealed partial class EventWriter : BackgroundService
             var events = 0;
             while (events < _maxEvents && _waiting.Reader.TryRead(out var next))
             {
-                group.Add(next);
-                events += next.Events.Count;
+                if (!next.Written.Task.IsCanceled)
+                {
+                    group.Add(next);
+                    events += next.Events.Count;
+                }
             }
 
-            await WriteGroupAsync(group, events);
+            if (group.Count > 0)
+            {
+                await WriteGroupAsync(group, events);
+            }
         }
     }
 

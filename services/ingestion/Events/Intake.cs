@@ -76,7 +76,9 @@ internal sealed class Intake(
             .Select((json, i) => read(json, i < EventTraces.MaxEvents ? receipt : rest))
             .ToArray();
         traces.Follow(received, (at, trace) => read(batch.Events[at], receipt with { TraceParent = trace }));
-        if (await WriteAsync(received) is not { } outcomes)
+
+        // A queued request holds its slot and memory until it is written, even if the client disconnects.
+        if (await writer.WriteAsync(received, CancellationToken.None) is not { } outcomes)
         {
             return IngestionProblems.Busy(context, "Too many requests wait to be written.", BusySeconds);
         }
@@ -141,7 +143,7 @@ internal sealed class Intake(
     private async Task<Results<Accepted<TrackResponse>, ProblemHttpResult>> WriteOneAsync(
         HttpContext context, ReadEvent received)
     {
-        if (await WriteAsync([received]) is not { } outcomes)
+        if (await writer.WriteOneAsync(received) is not { } outcomes)
         {
             return IngestionProblems.Busy(context, "Too many requests wait to be written.", BusySeconds);
         }
@@ -154,10 +156,6 @@ internal sealed class Intake(
             : TypedResults.Accepted(
                 (string?)null, new TrackResponse(Activity.Current?.TraceId.ToHexString(), result));
     }
-
-    // A queued request holds its slot and memory until it is written, even if the client disconnects.
-    private Task<IReadOnlyList<EventOutcome>?> WriteAsync(IReadOnlyList<ReadEvent> received) =>
-        writer.WriteAsync(received, CancellationToken.None);
 
     private Receipt NewReceipt(HttpContext context, DateTimeOffset? sentAt) => new(
         context.User.Identity?.Name ?? throw new InvalidOperationException("The endpoint must require a key."),

@@ -40,6 +40,26 @@ public sealed class OwnPostgres
     /// <summary>Stops the server; connections break, and new ones are refused.</summary>
     public Task StopAsync() => _server.StopAsync(default);
 
+    /// <summary>Suspends the server's processes during a step. Connections stay open, but get no response.</summary>
+    public async Task WhileFrozenAsync(Func<Task> step)
+    {
+        const string Signal = """
+            kill -$1 $0
+            kill -$1 $(grep -lsx "PPid:\s*$0" /proc/[0-9]*/status | cut -d/ -f3) || true
+            """;
+
+        var server = File.ReadLines(Path.Combine(Data, "postmaster.pid")).First();
+        await ExternalCommand.RunAsync("sh", ["-c", Signal, server, "STOP"], default);
+        try
+        {
+            await step();
+        }
+        finally
+        {
+            await ExternalCommand.RunAsync("sh", ["-c", Signal, server, "CONT"], default);
+        }
+    }
+
     /// <summary>Creates a database with the schema and role of one service.</summary>
     public async Task<TestDatabase> CreateDatabaseAsync(string schema)
     {
