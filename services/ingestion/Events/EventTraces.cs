@@ -19,6 +19,10 @@ internal static class EventTraces
 
     public static bool IsLiveSale(ReadEvent read) => !read.Backfill && (GetOrder(read) ?? GetPayment(read)) is not null;
 
+    /// <summary>Returns the request's trace, unless it is only recorded to explain a slow route.</summary>
+    public static string? FindTrace() =>
+        Activity.Current is { Recorded: true } span && span.GetTagItem("ecom.kept") is null ? span.Id : null;
+
     /// <summary>Keeps the current trace if there are orders or payments, and reads them again as part of it.</summary>
     public static void Follow(this SalesTraces traces, ReadEvent[] events, Func<int, string, ReadEvent> readInTrace)
     {

@@ -161,7 +161,7 @@ internal sealed class Intake(
         context.User.Identity?.Name ?? throw new InvalidOperationException("The endpoint must require a key."),
         EventClock.ToMicrosecond(clock.GetUtcNow()),
         sentAt,
-        Activity.Current is { Recorded: true } activity ? activity.Id : null)
+        EventTraces.FindTrace())
     {
         IsPublic = !context.User.HasScope(Scopes.Ingest),
         AnonymousId = context.Request.Headers.TryGetValue("AnonymousId", out var browser)

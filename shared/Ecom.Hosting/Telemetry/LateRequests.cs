@@ -6,7 +6,9 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Ecom.Hosting.Telemetry;
 
-/// <summary>Passes unsampled requests to <see cref="LateSpans"/> when they end.</summary>
+/// <summary>
+/// Passes unsampled requests to <see cref="LateSpans"/> when they end, and records those that follow a slow one.
+/// </summary>
 /// <remarks>
 /// It uses the web server's diagnostic events, because an async middleware would allocate for each request.
 /// </remarks>
@@ -15,18 +17,20 @@ internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, I
     private const string Request = "Microsoft.AspNetCore.Hosting.HttpRequestIn";
     private const string Stop = Request + ".Stop";
     private const string Unhandled = "Microsoft.AspNetCore.Hosting.UnhandledException";
+    private const string Routed = "Microsoft.AspNetCore.Routing.EndpointMatched";
 
     // The duration of streams and downloads depends on their reader and size, so they never count as slow.
     private static readonly string[] _streamingTypes =
         ["text/event-stream", "application/x-ndjson", "text/csv", "application/octet-stream"];
 
     private readonly LateSpans _spans;
+    private readonly SlowRoutes _slowRoutes = new(TimeProvider.System);
     private readonly IDisposable _subscription;
 
     public LateRequests(DiagnosticListener server, LateSpans spans)
     {
         _spans = spans;
-        _subscription = server.Subscribe(this, name => name is Request or Stop or Unhandled);
+        _subscription = server.Subscribe(this, name => name is Request or Stop or Unhandled or Routed);
     }
 
     public void OnNext(KeyValuePair<string, object?> value)
@@ -41,12 +45,26 @@ internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, I
             // The response had already started, so its status code does not show the failure.
             span.SetStatus(ActivityStatusCode.Error);
         }
+        else if (value is { Key: Routed, Value: HttpContext routed })
+        {
+            if (routed.GetEndpoint() is { } endpoint && _slowRoutes.TryTake(endpoint))
+            {
+                LateSpans.Record(span, "after-slow");
+                span.SetTag("http.request.method", routed.Request.Method);
+            }
+        }
         else if (value is { Key: Stop, Value: HttpContext context } && IsWatched(context))
         {
             var failed = context.Response.StatusCode >= 500 || span.Status == ActivityStatusCode.Error;
-            if (_spans.TryKeep(span, failed, IsStreaming(context.Response) ? TimeSpan.Zero : span.Duration))
+            var duration = IsStreaming(context.Response) ? TimeSpan.Zero : span.Duration;
+            if (_spans.TryKeep(span, failed, duration))
             {
                 Describe(span, context, failed);
+            }
+
+            if (_spans.IsSlow(span, duration) && GetRoute(context) is { } slow)
+            {
+                _slowRoutes.Add(slow);
             }
         }
     }
@@ -81,11 +99,14 @@ internal sealed class LateRequests : IObserver<KeyValuePair<string, object?>>, I
             || HttpMethods.IsConnect(response.HttpContext.Request.Method);
     }
 
+    private static RouteEndpoint? GetRoute(HttpContext context) =>
+        (context.Features.Get<IExceptionHandlerFeature>()?.Endpoint ?? context.GetEndpoint()) as RouteEndpoint;
+
     // Only the route is recorded, because the path and query may identify a customer.
     private static void Describe(Activity span, HttpContext context, bool failed)
     {
         var handled = context.Features.Get<IExceptionHandlerFeature>();
-        var route = ((handled?.Endpoint ?? context.GetEndpoint()) as RouteEndpoint)?.RoutePattern.RawText;
+        var route = GetRoute(context)?.RoutePattern.RawText;
         var status = context.Response.StatusCode;
         span.DisplayName = $"{context.Request.Method} {route}".TrimEnd();
         span.SetTag("http.request.method", context.Request.Method);

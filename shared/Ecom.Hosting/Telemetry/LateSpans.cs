@@ -39,16 +39,24 @@ internal sealed class LateSpans : IDisposable
     /// <returns>True if the span was marked.</returns>
     public bool TryKeep(Activity span, bool failed, TimeSpan duration)
     {
-        var slow = duration >= (span.Kind == ActivityKind.Server ? _options.SlowRequest : _options.SlowWork);
-        if (!(failed ? _failed.TryTake() : slow && _slow.TryTake()))
+        if (!(failed ? _failed.TryTake() : IsSlow(span, duration) && _slow.TryTake()))
         {
             return false;
         }
 
+        Record(span, failed ? "failed" : "slow");
+        return true;
+    }
+
+    public bool IsSlow(Activity span, TimeSpan duration) =>
+        duration >= (span.Kind == ActivityKind.Server ? _options.SlowRequest : _options.SlowWork);
+
+    /// <summary>Marks a span that was not sampled as recorded. The spans that start after this are sampled.</summary>
+    public static void Record(Activity span, string reason)
+    {
         span.IsAllDataRequested = true;
         span.ActivityTraceFlags |= ActivityTraceFlags.Recorded;
-        span.SetTag("ecom.kept", failed ? "failed" : "slow");
-        return true;
+        span.SetTag("ecom.kept", reason);
     }
 
     public void Dispose() => _listener.Dispose();

@@ -23,9 +23,7 @@ public sealed class SalesTraces(IOptions<TelemetryOptions> options, TimeProvider
         var isUnsampledRoot = span is { Recorded: false, ParentId: null };
         if (isUnsampledRoot && options.Value.SampleRatio is null && _budget.TryTake())
         {
-            span!.IsAllDataRequested = true;
-            span.ActivityTraceFlags |= ActivityTraceFlags.Recorded;
-            span.SetTag("ecom.kept", "sale");
+            LateSpans.Record(span!, "sale");
         }
 
         // Activity.Id keeps the flags that the span had when it was first read.

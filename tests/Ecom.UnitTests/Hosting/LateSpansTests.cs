@@ -41,6 +41,56 @@ public sealed class LateSpansTests
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task After_a_slow_request_the_next_ones_of_its_route_show_their_steps_up_to_a_limit(bool hasCaller)
+    {
+        var traces = new List<ActivityTraceId>();
+        await using var app = await TracedService.StartAsync(Map, "00:30:00");
+        using var exported = new ExportedSpans(app.Services);
+        using var client = new HttpClient(new SocketsHttpHandler { ActivityHeadersPropagator = null });
+
+        await SendAsync("/report?hours=1");
+        await SendAsync("/other?hours=0");
+        for (var count = 0; count < 50; count++)
+        {
+            await SendAsync($"/report?hours={(count < 6 ? 0 : 1)}");
+        }
+
+        await app.StopAsync();
+        var counts = traces.ConvertAll(trace => exported.Find(trace).Length);
+        Assert.Equal([1, 0, 2, 2, 2, 2, 2, 0, 1, 2], counts.Take(10));
+        Assert.Equal(["query", "GET /report"], exported.Find(traces[2]).Select(span => span.DisplayName));
+        Assert.Equal(30, counts.Count(spans => spans == 2));
+
+        void Map(WebApplication service)
+        {
+            service.MapGet("/report", Handle);
+            service.MapGet("/other", Handle);
+        }
+
+        void Handle(int hours)
+        {
+            var request = Activity.Current!;
+            traces.Add(request.SetStartTime(request.StartTimeUtc.AddHours(-hours)).TraceId);
+            _source.StartActivity("query")?.Dispose();
+        }
+
+        // One connection carries all requests, so each has ended before the next begins.
+        async Task SendAsync(string path)
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Get, app.Urls.First() + path);
+            if (hasCaller)
+            {
+                var parent = ExportedSpans.CreateParent(ActivityTraceId.CreateRandom(), sampled: false);
+                request.Headers.Add("traceparent", parent);
+            }
+
+            using var response = await client.SendAsync(request);
+        }
+    }
+
+    [Theory]
     [InlineData("/customers/ann/200", "01:00:00")]
     [InlineData("/customers/ann/404", "01:00:00")]
     [InlineData("/health/ann/503", Slow)]
