@@ -63,6 +63,7 @@ internal static class Composition
         services.AddReaders();
         services.AddSingleton(LogOffset.Feed).AddSingleton(CursorFeed.FromColumn("products", "index_position"));
         services.AddHosted<CurrencyCheck>().AddHealthChecks().AddCheck<CurrencyCheck>("currency", tags: ["ready"]);
+        services.AddHosted<TimeZoneCheck>().AddHealthChecks().AddCheck<TimeZoneCheck>("timezone", tags: ["ready"]);
         services.AddSingleton<EventPartitionStore>();
         services.AddSingleton<CounterStore>();
         services.AddSingleton<RejectionStore>();

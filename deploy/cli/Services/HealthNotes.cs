@@ -12,7 +12,7 @@ internal readonly record struct HealthNotes(string? Rebuild, string? Jobs, strin
 {
     public static HealthNotes From(JsonNode? health)
     {
-        var warning = Describe("currency") ?? Describe("proxy")
+        var warning = Describe("currency") ?? Describe("timezone") ?? Describe("proxy")
             ?? Describe("postgres") ?? Describe("redis") ?? Describe("eviction") ?? Describe("lightgbm");
         return new HealthNotes(Describe("rebuild"), Describe("jobs"), warning);
 

@@ -1,3 +1,4 @@
+using Ecom.Cli.Services;
 using Ecom.Hosting.Keys;
 using Ecom.Ingestion.Operations;
 using Ecom.IntegrationTests.Ingestion;
@@ -81,7 +82,7 @@ public sealed class StoredShopTests(IngestionFixture ingestion, Backends backend
         status: 400);
 
     [Fact]
-    public async Task A_shop_that_has_such_a_zone_starts_and_saves_other_settings()
+    public async Task A_shop_that_has_such_a_zone_starts_with_a_warning_and_saves_other_settings()
     {
         var database = await backends.CreateFilledDatabaseAsync(
             "ingestion", """insert into shared_settings values ('shop', '{"timeZone":"CET"}')""");
@@ -90,7 +91,12 @@ public sealed class StoredShopTests(IngestionFixture ingestion, Backends backend
         await PutAsync(service, """{"name":"New","timeZone":"CET"}""");
 
         Assert.Equal(("New", "CET"), (GetShop(service).Name, GetShop(service).TimeZone));
+        Assert.EndsWith("Write Europe/Brussels instead.", await ReadWarningAsync());
         await PutAsync(service, """{"timeZone":"Europe/Brussels"}""");
+        Assert.Null(await ReadWarningAsync());
+
+        async Task<string?> ReadWarningAsync() => HealthNotes.Parse(
+            $"{await IngestionFixture.GetAsync(service, "/health/ready?brief=true", Scopes.View)}").Warning;
     }
 
     private static ShopOptions GetShop(ServiceHost service) => service.Services.GetRequiredService<Shop>().Description;
