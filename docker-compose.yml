@@ -120,6 +120,8 @@ services:
     environment:
       # From version 18, the image's default is outside the volume.
       PGDATA: /var/lib/postgresql/data
+      # As with ./ecom up. With the image's en_US.utf8, a search for the start of an id cannot use an index.
+      POSTGRES_INITDB_ARGS: --locale=C.UTF-8 --lc-collate=C
       POSTGRES_DB: ecom
       POSTGRES_USER: postgres
       POSTGRES_PASSWORD_FILE: /run/secrets/password
@@ -162,6 +164,8 @@ services:
     hostname: rabbitmq
     environment:
       RABBITMQ_CONFIG_FILE: /run/secrets/rabbitmq.conf
+      # See deploy/settings/rabbitmq.conf.
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -rabbit quorum_wal_max_size_bytes 33554432
     volumes:
       - rabbitmq:/var/lib/rabbitmq
       - ./.local/compose/rabbitmq:/run/secrets:ro

@@ -23,7 +23,8 @@ ENV PUBLISH_OPTIONS="-c Release -v q --nologo -m:2 -p:RunAnalyzers=false -p:NuGe
     DOTNET_gcServer=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=8000000 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 \
     DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=2000 DOTNET_EnableWriteXorExecute=0
 WORKDIR /src
-COPY Directory.* BannedSymbols.txt .editorconfig global.json Ecom.sln ./
+# global.json is left out, because it would refuse an older image of this SDK that the machine already has.
+COPY Directory.* BannedSymbols.txt .editorconfig Ecom.sln ./
 
 FROM sdk AS deep
 COPY deploy/deep deploy/deep

@@ -15,4 +15,7 @@ elif [ -d /opt/4.2/rabbitmq ]; then
     export RABBITMQ_PLUGINS_DIR="$RABBITMQ_HOME/plugins" PATH="$RABBITMQ_HOME/sbin:$ERL_ROOTDIR/bin:$PATH"
 fi
 
+# The image keeps the engine's limit of open files, which can be 1,024. If 65,536 is refused, take the maximum.
+ulimit -Sn 65536 2>/dev/null || ulimit -Sn "$(ulimit -Hn)"
+
 exec "$@"

@@ -20,6 +20,9 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
 
     public const string User = "ecom";
 
+    /// <summary>The Erlang argument that limits the write-ahead log from 4.3 on. See rabbitmq.conf.</summary>
+    public const string WalLimit = "-rabbit quorum_wal_max_size_bytes 33554432";
+
     private const string ManagementPort = "rabbitmq-management";
     private const string DistributionPort = "rabbitmq-distribution";
 
@@ -157,7 +160,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         // cost more, since the schedulers keep waking each other.
         ["RABBITMQ_SCHEDULER_BIND_TYPE"] = "u",
         ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = $"+S {Math.Max(1, Environment.ProcessorCount / 2)} "
-            + "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1}",
+            + "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1} " + WalLimit,
     };
 
     private void WriteSettings(string folder)

@@ -28,7 +28,11 @@ internal sealed record ServerContainer
         Image = "postgres:15",
         Port = 5432,
         DataPath = "/var/lib/postgresql/data",
-        Environment = new() { ["POSTGRES_PASSWORD"] = instance.Secret(PostgresServer.Name) },
+        Environment = new()
+        {
+            ["POSTGRES_PASSWORD"] = instance.Secret(PostgresServer.Name),
+            ["POSTGRES_INITDB_ARGS"] = "--locale=C.UTF-8 --lc-collate=C",
+        },
         Arguments =
         [
             .. DeploymentFiles.ReadSettings("postgresql.conf")
@@ -66,13 +70,15 @@ internal sealed record ServerContainer
         {
             ["DEFINITIONS"] = BrokerDefinitions.Create(
                 instance.Secret(RabbitMqServer.Name), instance.Secret(AlertAccount.SecretName)),
+            ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = RabbitMqServer.WalLimit,
         },
 
-        // RabbitMQ takes these settings only from a file.
+        // RabbitMQ takes these settings only from a file. The image leaves the limit of open files as low as it is.
         Arguments =
         [
             "sh", "-c",
-            "echo \"$0\" >/etc/rabbitmq/conf.d/20-ecom.conf && printenv DEFINITIONS >/etc/rabbitmq/ecom.json"
+            "ulimit -Sn 65536 2>/dev/null || ulimit -Sn \"$(ulimit -Hn)\"; "
+            + "echo \"$0\" >/etc/rabbitmq/conf.d/20-ecom.conf && printenv DEFINITIONS >/etc/rabbitmq/ecom.json"
             + " && exec docker-entrypoint.sh rabbitmq-server",
             DeploymentFiles.ReadText("rabbitmq.conf") + BrokerDefinitions.GetSettings("/etc/rabbitmq/ecom.json"),
         ],

@@ -160,6 +160,8 @@ public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<Com
     {
         Assert.Equal("off", await stack.ComposeAsync("exec", "postgres", "psql", "-U", "postgres", "-Atc", "show jit"));
         Assert.Equal(
+            "t", await stack.ComposeAsync("exec", "postgres", "psql", "-U", "postgres", "-Atc", "select 'B' < 'a'"));
+        Assert.Equal(
             "appendonly\nyes", await stack.ComposeAsync("exec", "redis", "redis-cli", "config", "get", "appendonly"));
         Assert.Contains(
             "delivery-limit",
