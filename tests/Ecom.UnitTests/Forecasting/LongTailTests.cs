@@ -1,4 +1,3 @@
-using Ecom.Api.Forecasting;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Reorders;
