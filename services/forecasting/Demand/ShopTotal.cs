@@ -11,6 +11,7 @@ namespace Ecom.Forecasting.Demand;
 /// <param name="origin">The last complete day.</param>
 internal sealed class ShopTotal(ShopDays shop, DateOnly origin)
 {
+    private const int Week = 7;
     private const int Month = 28;
     private const int Year = GrowthEstimator.YearDays;
     private const int RecentDays = 56;
@@ -26,7 +27,7 @@ internal sealed class ShopTotal(ShopDays shop, DateOnly origin)
     private static readonly DemandPlanner _planner = new(Month, origins: 1);
 
     // It follows a change that lasts, but not the week of a sale.
-    private static readonly RecentMean _level = new(7, 28, 56, 112) { CapOneSeasonIn = 4 };
+    private static readonly RecentMean _level = new(Week, 28, 56, 112) { CapOneSeasonIn = 4 };
 
     private readonly int _shopDays = origin.DayNumber - shop.FirstDay.DayNumber + 1;
     private List<ProductHistory> _sample = [];
@@ -87,13 +88,18 @@ internal sealed class ShopTotal(ShopDays shop, DateOnly origin)
         return Forecast(whole, known with { Growth = MeasureGrowth(known.Seasons?.Calendar) }, _level).Units;
     }
 
-    // Last year's lines, changed as much as the latest weeks have changed since then.
+    // Last year's lines, changed as much as the median of the latest weeks has changed since then.
     private float[] RepeatLastYear()
     {
         long GetLines(int ahead) => shop.Lines.GetValueOrDefault(origin.AddDays(ahead));
-        var compared = Enumerable.Range(0, Math.Clamp(_shopDays - Year, 0, RecentDays)).ToArray();
-        var before = compared.Sum(ago => GetLines(-ago - Year));
-        var change = compared.Length >= Month && before > 0 ? (float)compared.Sum(ago => GetLines(-ago)) / before : 1;
+        float[] changes =
+        [
+            .. from week in Enumerable.Range(0, Math.Clamp(_shopDays - Year, 0, RecentDays)).Chunk(Week)
+               let before = week.Sum(ago => GetLines(-ago - Year))
+               where week.Length == Week && before > 0
+               select (float)week.Sum(ago => GetLines(-ago)) / before,
+        ];
+        var change = changes.Length >= Month / Week ? changes.Order().ElementAt(changes.Length / 2) : 1;
         var days = Enumerable.Range(0, DemandOutlook.YearDays);
         return [.. days.Select(day => change * GetLines((day % Year) + 1 - Year))];
     }
