@@ -16,7 +16,7 @@ namespace Ecom.IntegrationTests.Storage;
 public sealed class SilentPostgresTests(Backends backends) : IClassFixture<Backends>
 {
     // No other time limit ends a request in these tests.
-    private const string Patience = ";Timeout=600;Command Timeout=600";
+    private const string LongTimeouts = ";Timeout=600;Command Timeout=600";
 
     [Fact]
     public async Task A_payment_and_a_single_event_get_503_and_count_once_while_a_batch_waits()
@@ -102,7 +102,7 @@ public sealed class SilentPostgresTests(Backends backends) : IClassFixture<Backe
     private async Task<ServiceHost> StartAsync(string service, TestDatabase database) =>
         await HostedSystem.StartServiceAsync(service, new Dictionary<string, string?>
         {
-            ["ConnectionStrings:Postgres"] = database.ConnectionString + Patience,
+            ["ConnectionStrings:Postgres"] = database.ConnectionString + LongTimeouts,
             ["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync(),
             ["ConnectionStrings:RabbitMq"] = $"{await backends.CreateVirtualHostAsync()}",
             ["Services:Ingestion"] = AbsentService.Address,
