@@ -8,8 +8,11 @@ const spec = JSON.parse(readFileSync(new URL("spec.json", import.meta.url)));
 async function send(key, events, properties) {
   // All events go into one batch, because batches can overtake each other.
   const analytics = new Analytics({ host, writeKey: key, flushAt: events.length });
-  for (const event of events) {
-    analytics.track({ event, userId: "ann", properties }, (error, sent) => console.log(
+  const start = Date.now() - events.length;
+  for (const [index, event] of events.entries()) {
+    // Otherwise, the speed of the machine would decide whether a refund and a cancellation have the same time.
+    const timestamp = new Date(start + index);
+    analytics.track({ event, userId: "ann", properties, timestamp }, (error, sent) => console.log(
       error ? `failed ${sent.failedDelivery().reason.message}` : `sent ${sent.event.messageId} ${event}`));
   }
 

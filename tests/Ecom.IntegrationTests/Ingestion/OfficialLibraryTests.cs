@@ -125,9 +125,10 @@ public sealed class OfficialLibraryTests(IngestionFixture ingestion) : IClassFix
     private static (string MessageId, string Name)[] Reported(string outcome, string[] reports) =>
         [.. reports.Select(line => line.Split(' ', 3)).Where(one => one[0] == outcome).Select(one => (one[1], one[2]))];
 
+    // A refund from before its order's cancellation also corrects that cancellation, which is logged as a change.
     private async Task AssertLogHoldsAsync(IEnumerable<(string MessageId, string Name)> sent) => Assert.Equal(
         sent.Select(one => one.MessageId).Order(),
-        (await ReadAsync("select message_id from events")).Order());
+        (await ReadAsync("select message_id from events where kind <> 'OrderChanged'")).Order());
 
     private Task<string[]> ReportsAsync(int lines) =>
         Eventually.ReadAsync(() => Task.FromResult(_reports.ToArray()), reports => reports.Length >= lines);
