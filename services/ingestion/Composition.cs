@@ -14,6 +14,7 @@ using Ecom.Ingestion.DataHealth;
 using Ecom.Ingestion.Events;
 using Ecom.Ingestion.Formats;
 using Ecom.Ingestion.Imports;
+using Ecom.Ingestion.Listing;
 using Ecom.Ingestion.Lookups;
 using Ecom.Ingestion.Operations;
 using Ecom.Ingestion.Orders;
@@ -81,6 +82,7 @@ internal static class Composition
         services.AddSingleton<EventKeyStore>().AddSingleton<EventGroupWriter>();
         services.AddHosted<EventWriter>();
         services.AddHostedService<WaitingEventJob>();
+        services.AddSingleton<ListingStore>().AddHostedService<ListingJob>();
         services.AddConnectors();
         services.AddHostedService<PartitionJob>();
         services.AddHostedService<ConsentRepairJob>();
@@ -97,6 +99,7 @@ internal static class Composition
         app.MapServiceDefaults(KeyInBody.Use);
         app.MapEvents(FormatEndpoints.MapFormats);
         app.MapCatalogue();
+        app.MapListing();
         app.MapDataHealth();
         app.MapSettings();
         app.Services.GetRequiredService<ConnectorEndpoints>().Map(app);

@@ -128,6 +128,8 @@ internal static class Composition
             services.GetRequiredService<IOptions<RecommendationOptions>>().Value.ToListSettings());
         builder.Services.AddSingleton(new ListThrottle(Environment.ProcessorCount));
         builder.Services.AddSingleton<RecentlyShown>();
+        builder.Services.AddSingleton<RequestResolver>().AddSingleton<ResponseHeads>().AddSingleton<ResponseRecorder>();
+        builder.Services.AddSingleton<Explainer>().AddSingleton<Ranker>();
         builder.Services.AddSingleton<Recommendations>().AddSingleton<RequestValidator>().AddSingleton<Tastes>();
         builder.Services.AddSingleton<MailingExport>().AddSingleton<MailingStore>().AddSingleton<Recipients>();
         builder.Services.AddSingleton<ChangeStore>();

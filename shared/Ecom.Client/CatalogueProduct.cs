@@ -86,6 +86,22 @@ public sealed record CatalogueProduct
     [JsonPropertyName("active")]
     public bool Active { get; init; } = true;
 
+    /// <summary>Whether shoppers can find it in the web shop. With null, it is listed unless it is an add-on.</summary>
+    [JsonPropertyName("listed")]
+    public bool? Listed { get; init; }
+
+    /// <summary>Whether it can be ordered, and so recommended, while it is out of stock.</summary>
+    [JsonPropertyName("backorders_allowed")]
+    public bool? BackordersAllowed { get; init; }
+
+    /// <summary>Whether it is shipped; null if unknown.</summary>
+    [JsonPropertyName("requires_shipping")]
+    public bool? RequiresShipping { get; init; }
+
+    /// <summary>The price that your pages show in major units, if it differs from <see cref="Price"/>.</summary>
+    [JsonPropertyName("display_price")]
+    public decimal? DisplayPrice { get; init; }
+
     /// <summary>The start of availability, inclusive; null if there is none.</summary>
     [JsonPropertyName("available_from")]
     public DateTimeOffset? AvailableFrom { get; init; }

@@ -120,13 +120,15 @@ function toOrder(order) {
 
 const toProduct = (product, items) => ({
   ...product, id: gid("Product", product.id), status: product.status.toUpperCase(), updatedAt: product.updated_at,
-  vendor: "", productType: "", descriptionHtml: "",
+  vendor: "", productType: "", descriptionHtml: "", metafield: product.seo_hidden,
+  publishedAt: "published_at" in product ? product.published_at : product.updated_at,
   variants: product.variants.map((variant) => ({
     ...variant, id: gid("ProductVariant", variant.id), updatedAt: product.updated_at,
     inventoryQuantity: variant.inventory_quantity, selectedOptions: [{ value: variant.option1 }],
+    inventoryPolicy: variant.inventory_policy?.toUpperCase() ?? "DENY",
     inventoryItem: {
       id: gid("InventoryItem", variant.inventory_item_id), tracked: !!variant.inventory_management,
-      updatedAt: product.updated_at,
+      updatedAt: product.updated_at, requiresShipping: variant.requires_shipping ?? true,
       unitCost: items.filter((one) => one.id === variant.inventory_item_id).map(({ cost }) => ({ amount: cost }))[0],
     },
   })),

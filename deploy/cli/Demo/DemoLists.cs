@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Cli.Demo;
 
-/// <summary>Adds new arrivals, and a regular who has viewed products and is due to buy one again.</summary>
+/// <summary>Adds new arrivals, a hidden product, and a regular who is due to buy a product again.</summary>
 internal static class DemoLists
 {
     private const string Regular = "demo-regular";
@@ -48,6 +48,8 @@ internal static class DemoLists
         }
 
         await client.PostAsync("ingestion", "/v1/batch", new { batch }, cancellation);
+        var wrapping = new { Name = "Gift wrapping", Price = 3, Listed = false };
+        await client.PutAsync("ingestion", "/v1/products/gift-wrapping", wrapping, cancellation);
 
         void Track(string name, int daysAgo, object properties) => batch.Add(new
         {

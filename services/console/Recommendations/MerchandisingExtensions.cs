@@ -6,6 +6,7 @@ namespace Ecom.Console.Recommendations;
 internal static class MerchandisingExtensions
 {
     private const int DefaultRuleDays = 30;
+    private const int AccessoryYears = 5;
 
     extension(StoredPlacement placement)
     {
@@ -29,6 +30,16 @@ internal static class MerchandisingExtensions
             plan.SetEffect(effect);
             return plan;
         }
+
+        /// <summary>Creates a rule that puts its products first on the pages of others.</summary>
+        public static RulePlan CreateAccessories(string placement, string owner, Format format) =>
+            RulePlan.Create("promote", placement, owner, format) with
+            {
+                Title = "Accessories",
+                Promote = 1,
+                When = new() { Page = new() },
+                ExpiresAt = format.GetStart(format.Today.AddYears(AccessoryYears)),
+            };
     }
 
     public static string GetState(this Rule rule, DateTimeOffset now) =>
@@ -43,7 +54,8 @@ internal static class MerchandisingExtensions
         plan.Exclude = effect == "exclude" ? true : null;
     }
 
-    public static RulePlan Copy(this RulePlan plan) => plan with { When = plan.When with { } };
+    public static RulePlan Copy(this RulePlan plan) =>
+        plan with { When = plan.When with { Page = plan.When.Page is { } page ? page with { } : null } };
 
     public static ExperimentPlan Copy(this ExperimentPlan plan) => plan with
     {

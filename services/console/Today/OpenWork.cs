@@ -38,6 +38,7 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
             ("reorders", Access.View, ReadReordersAsync),
             ("deliveries", Access.View, ReadDeliveriesAsync),
             ("experiments", Access.View, ReadExperimentsAsync),
+            ("add-ons", Access.Merchandising, ReadAddOnsAsync),
             ("rollouts", Access.Models, ReadRollbackAsync),
             ("models", Access.View, ReadModelsAsync),
             ("incoming data", Access.System, ReadSendersAsync),
@@ -130,6 +131,16 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
         return [.. items];
     }
+
+    private async Task<WorkItem[]> ReadAddOnsAsync(CancellationToken cancellation) =>
+        await api.Ingestion($"v1/products?listedReason={ListingReasons.AddOn}&limit=1")
+            .GetAsync<CatalogueEntry[]>(cancellation) is [var first, ..]
+            ? [new(
+                $"Confirm add-ons such as {first.Name}",
+                $"/products?show=unlisted&why={ListingReasons.AddOn}",
+                null,
+                "The checkout seems to add them, so they are not recommended")]
+            : [];
 
     private async Task<WorkItem[]> ReadRollbackAsync(CancellationToken cancellation)
     {

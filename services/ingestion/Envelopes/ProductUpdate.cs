@@ -10,6 +10,14 @@ internal sealed record ProductUpdate(
     /// <summary>Whether this is a merge with its own time, which does not overwrite a newer merge.</summary>
     public bool IsOrdered { get; init; }
 
+    /// <summary>Whether the product is described by order lines instead of a catalogue.</summary>
+    public bool IsFromOrders { get; init; }
+
+    /// <summary>What the sender states. The message has the outcome, which also depends on other facts.</summary>
+    public bool? Listed { get; init; }
+
+    public bool? RequiresShipping { get; init; }
+
     /// <summary>Further ids to add to those under which events may name the product.</summary>
     public IReadOnlyList<string> Aliases { get; init; } = [];
 

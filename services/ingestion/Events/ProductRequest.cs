@@ -60,6 +60,10 @@ internal sealed record ProductRequest
     /// <summary>The list price in major units of <see cref="Currency"/>, such as 12.99.</summary>
     public decimal? Price { get; init; }
 
+    /// <summary>The price that your pages show, such as with tax, if it differs from <see cref="Price"/>.</summary>
+    [JsonPropertyName("display_price")]
+    public decimal? DisplayPrice { get; init; }
+
     /// <summary>The shop's cost of one unit, in major units of <see cref="Currency"/>.</summary>
     public decimal? Cost { get; init; }
 
@@ -78,6 +82,21 @@ internal sealed record ProductRequest
 
     /// <summary>Whether the product is on sale.</summary>
     public bool? Active { get; init; }
+
+    /// <summary>Whether shoppers can find it in the web shop. The default is true, except for add-ons.</summary>
+    public bool? Listed { get; init; }
+
+    /// <summary>Whether it can be ordered, and so recommended, while it is out of stock.</summary>
+    [JsonPropertyName("backorders_allowed")]
+    public bool? BackordersAllowed { get; init; }
+
+    /// <summary>Whether it is shipped. This helps to recognise add-ons.</summary>
+    [JsonPropertyName("requires_shipping")]
+    public bool? RequiresShipping { get; init; }
+
+    /// <summary>Whether the description comes from order lines instead of a catalogue.</summary>
+    [JsonPropertyName("from_orders")]
+    public bool? FromOrders { get; init; }
 
     /// <summary>The time from which it is on sale, inclusive.</summary>
     [JsonPropertyName("available_from")]

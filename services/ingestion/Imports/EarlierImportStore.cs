@@ -91,25 +91,11 @@ internal sealed class EarlierImportStore(
     public async Task<IReadOnlyList<string>> FindListedProductsAsync(
         IReadOnlyCollection<string> products, CancellationToken cancellation)
     {
-        const string Sql = """
-            select product_id from products p left join derived_products d using (product_id)
-            where product_id = any(@ids) and d.event_id is distinct from p.event_id
-            """;
+        const string Sql =
+            "select product_id from products where product_id = any(@ids) and not is_from_orders and not is_undone";
 
         string[] ids = [.. products.Select(id => catalogue.FindByAlias(id) ?? CleanText.ForLookup(id))];
         var listed = (await database.QueryAsync<string>(Sql, new { ids }, cancellation)).ToHashSet();
         return [.. products.Where((_, i) => listed.Contains(ids[i]))];
-    }
-
-    public Task RecordDerivedProductsAsync(IEnumerable<string> products, CancellationToken cancellation)
-    {
-        const string Sql = """
-            insert into derived_products (product_id, event_id)
-            select product_id, event_id from products where product_id = any(@ids)
-            on conflict (product_id) do update set event_id = excluded.event_id
-            """;
-
-        string[] ids = [.. products.Select(id => catalogue.FindByAlias(id) ?? CleanText.ForLookup(id))];
-        return database.ExecuteAsync(Sql, new { ids }, cancellation);
     }
 }

@@ -118,7 +118,6 @@ internal sealed partial class HistoryWriter(
             }
         }
 
-        await earlier.RecordDerivedProductsAsync(derived.Except(catalogue.ListedIds), cancellation);
         return tally;
     }
 

@@ -3,6 +3,7 @@ using Ecom.Import;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
+using Ecom.Ingestion.Listing;
 using Ecom.Shops;
 using Ecom.Storage.Jobs;
 
@@ -18,6 +19,7 @@ internal sealed partial class ImportJob(
     EarlierImportStore earlier,
     HistoryWriter writer,
     UndoStore undo,
+    ListingStore listing,
     Shop shop,
     Leases leases,
     ILogger<ImportJob> logger) : LeasedJob("imports", TimeSpan.FromSeconds(2), leases, logger)
@@ -112,6 +114,7 @@ internal sealed partial class ImportJob(
         }
 
         var report = await writer.WriteAsync(import, history, CreateReport, cancellation);
+        await listing.InferAsync(cancellation);
         await rejected.SaveRowsAsync(import, history, cancellation);
         if (import.SaveMappings && report.IsGood)
         {

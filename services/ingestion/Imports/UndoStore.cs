@@ -1,8 +1,8 @@
-using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Events;
+using Ecom.Ingestion.Listing;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.Products;
 using Ecom.Ingestion.Undo;
@@ -17,6 +17,7 @@ namespace Ecom.Ingestion.Imports;
 internal sealed class UndoStore(
     NpgsqlDataSource database,
     CorrectionWriter corrections,
+    ListingStore listing,
     EventKeyStore messages,
     MoneyConverter money,
     OutboxMonitor outbox,
@@ -40,6 +41,7 @@ internal sealed class UndoStore(
             await corrections.WriteAsync(HistoryWriter.Client, UndoBatchAsync, cancellation);
         }
 
+        await listing.InferAsync(cancellation);
         await database.ExecuteAsync(
             "update imports set state = 'undone' where id = @Id", new { import.Id }, cancellation);
 
@@ -118,39 +120,25 @@ internal sealed class UndoStore(
         return await CorrectionWriter.SaveAsync(connection, orders, cause, cancellation);
     }
 
-    private async Task<List<ReadEvent>> UndoProductsAsync(
+    private Task<List<ReadEvent>> UndoProductsAsync(
         NpgsqlConnection connection,
         Dictionary<string, ProductRow> products,
         IEnumerable<JournalEntry[]> journals,
         ReadEvent cause,
         CancellationToken cancellation)
     {
-        // Later order lines may describe a product again, unless a catalogue lists it.
-        const string KeepDerived = """
-            insert into derived_products (product_id, event_id)
-            select @ProductId, @EventId where @IsUndone
-                or exists (select from derived_products where product_id = @ProductId and event_id = any(@Earlier))
-            on conflict (product_id) do update set event_id = excluded.event_id
-            """;
-
         // The time stays, so that the restored price replaces the wrong one in the price history.
         var changes = (
             from journal in journals
             let current = products[journal[0].GetId()]
             let rebuilt = JournalReplay.Rebuild(current, journal)
-            let same =
-                rebuilt with { Version = current.Version, EventId = current.EventId, ChangedAt = current.ChangedAt }
+            let same = rebuilt with
+            {
+                Version = current.Version, EventId = current.EventId, ChangedAt = current.ChangedAt,
+                ListedChoice = current.ListedChoice,
+            }
             where !ProductRow.AreEqual(same, current)
-            select (Row: same with { Version = same.Version + 1, EventId = Guid.CreateVersion7(cause.ReceivedAt) },
-                Earlier: new[] { current.EventId, rebuilt.EventId })).ToList();
-        var derived = changes.Select(one => new { one.Row.ProductId, one.Row.EventId, one.Row.IsUndone, one.Earlier });
-        await connection.ExecuteAsync(KeepDerived, derived, cancellation);
-        await ProductStore.SaveAsync(connection, changes.Select(one => one.Row), cancellation);
-        return changes.ConvertAll(one => cause with
-        {
-            EventId = one.Row.EventId,
-            Kind = nameof(ProductChanged),
-            Message = one.Row.ToMessage(cause.ReceivedAt, money),
-        });
+            select same).ToList();
+        return ProductStore.CorrectAsync(connection, changes, cause, money, cancellation);
     }
 }

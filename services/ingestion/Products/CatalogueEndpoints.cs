@@ -21,6 +21,8 @@ internal static class CatalogueEndpoints
             .WithParameter("group", "Returns only the variants of this parent.")
             .WithParameter("category", "Returns only the products in this category or below it.")
             .WithParameter("id", "Returns only the products with these ids. Repeat the parameter for each id.")
+            .WithParameter("listed", "Returns only the products that are listed, or only the others.")
+            .WithParameter("listedReason", "Returns only the products with this listedReason.")
             .WithParameter("sort", CatalogueReader.SortFields.Description)
             .WithSummary("Lists and searches the products of the catalogue.");
         app.MapGet("/v1/products/{productId}", GetProduct).WithName(nameof(GetProduct))
@@ -46,6 +48,8 @@ internal static class CatalogueEndpoints
         string? search = null,
         string? group = null,
         string? category = null,
+        bool? listed = null,
+        string? listedReason = null,
         string sort = "name",
         int limit = 50)
     {
@@ -55,13 +59,23 @@ internal static class CatalogueEndpoints
             errors[nameof(search)] = [$"Must have at most {MaxSearchLength} characters."];
         }
 
+        if (listedReason is not (null or ListingReasons.Choice or ListingReasons.Shop or ListingReasons.AddOn
+            or ListingReasons.OrdersOnly))
+        {
+            errors[nameof(listedReason)] = ["One of: choice, shop, add_on, orders_only."];
+        }
+
         if (errors.Count > 0)
         {
             return TypedResults.ValidationProblem(errors);
         }
 
         var path = CategoryPath.CleanFilter(CleanText.Clean(category));
-        var filter = new CatalogueFilter(CleanText.Clean(search) ?? "", ids ?? [], CleanText.Clean(group), path);
+        var filter = new CatalogueFilter(CleanText.Clean(search) ?? "", ids ?? [], CleanText.Clean(group), path)
+        {
+            Listed = listed,
+            ListedReason = listedReason,
+        };
         var (products, total) = await catalogue.ListAsync(filter, sort, paging.Offset, limit, cancellation);
         paging.SetTotal(total);
         return TypedResults.Ok(paging.Page(products, limit));

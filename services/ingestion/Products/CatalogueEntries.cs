@@ -14,6 +14,13 @@ internal static class CatalogueEntries
         Currency = row.PriceCurrency,
         Stock = row.Stock,
         Active = row.Active,
+        Listed = row.IsListed,
+        ListedReason = row.ListedChoice is not null ? ListingReasons.Choice
+            : row.Listed is not null ? ListingReasons.Shop
+            : row.Inference,
+        BackordersAllowed = row.BackordersAllowed,
+        RequiresShipping = row.RequiresShipping,
+        DisplayPrice = row.DisplayPriceMinor,
         Type = row.Type,
         Names = row.Names,
         Group = row.GroupId,

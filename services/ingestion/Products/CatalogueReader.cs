@@ -5,7 +5,12 @@ using Npgsql;
 namespace Ecom.Ingestion.Products;
 
 /// <summary>Selects products. An empty or null condition matches all of them.</summary>
-internal sealed record CatalogueFilter(string Search, string[] Ids, string? Group, string? Category);
+internal sealed record CatalogueFilter(string Search, string[] Ids, string? Group, string? Category)
+{
+    public bool? Listed { get; init; }
+
+    public string? ListedReason { get; init; }
+}
 
 /// <summary>Searches the catalogue.</summary>
 internal sealed class CatalogueReader(NpgsqlDataSource database)
@@ -25,6 +30,11 @@ internal sealed class CatalogueReader(NpgsqlDataSource database)
         exists (
             select from unnest(other_categories || category) as path
             where starts_with(lower(path) || ' / ', lower(@Category) || ' / '))
+        """;
+
+    private const string HasReason = $"""
+        @ListedReason = case when listed_choice is not null then '{ListingReasons.Choice}'
+            when listed is not null then '{ListingReasons.Shop}' else inference end
         """;
 
     public async Task<CatalogueEntry?> FindAsync(string id, CancellationToken cancellation) =>
@@ -51,10 +61,15 @@ internal sealed class CatalogueReader(NpgsqlDataSource database)
             where {(filter.Ids.Length > 0 ? "product_id = any(@Ids)" : "true")}
               and {(filter.Group is not null ? "group_id = @Group" : "true")}
               and {(filter.Category is not null ? InCategory : "true")}
+              and {(filter.Listed is not null ? $"{ProductRow.IsListedSql} = @Listed" : "true")}
+              and {(filter.ListedReason is not null ? HasReason : "true")}
               and {(filter.Search.Length > 0 ? HasWords : "true")}
             """;
         var order = $"order by product_id = @Search desc, {SortFields.ToSql(sort)}, product_id";
-        var arguments = new { filter.Search, filter.Ids, filter.Group, filter.Category, offset, limit };
+        var arguments = new
+        {
+            filter.Search, filter.Ids, filter.Group, filter.Category, filter.Listed, filter.ListedReason, offset, limit,
+        };
         var rows = await database.QueryAsync<(string, DateTime?, DateTime?)>(
             $"{ProductRow.Select} from (select * {matching} {order} offset @offset limit @limit) p {order}",
             arguments,

@@ -34,6 +34,11 @@ internal sealed class ProductMerge(ProductRow stored, ProductChanged sent, Produ
     private ProductRow Describe() => stored with
     {
         IsUndone = false,
+        IsFromOrders = update.IsFromOrders,
+        Inference = stored.Inference == ListingReasons.OrdersOnly && !update.IsFromOrders ? null : stored.Inference,
+        Listed = Pick("listed", update.Listed, stored.Listed),
+        RequiresShipping = Pick("requires_shipping", update.RequiresShipping, stored.RequiresShipping),
+        BackordersAllowed = Pick("backorders_allowed", sent.BackordersAllowed, stored.BackordersAllowed),
         Aliases = update.Aliases is []
             ? stored.Aliases
             : [.. (stored.Aliases ?? []).Union(update.Aliases).TakeLast(ProductUpdates.MaxAliases)],
@@ -52,6 +57,7 @@ internal sealed class ProductMerge(ProductRow stored, ProductChanged sent, Produ
         Url = Pick("url", sent.Url, stored.Url),
         PriceMinor = Pick("price", sent.Price?.Amount, stored.PriceMinor),
         PriceCurrency = Pick("price", sent.Price?.Currency, stored.PriceCurrency),
+        DisplayPriceMinor = Pick("display_price", sent.DisplayPrice?.Amount, KeepDisplayPrice()),
         CostMinor = Pick("cost", sent.Cost?.Amount, stored.CostMinor),
         CostCurrency = Pick("cost", sent.Cost?.Currency, stored.CostCurrency),
         Active = Pick("active", sent.Active, stored.Active || stored.IsUndone),
@@ -60,6 +66,10 @@ internal sealed class ProductMerge(ProductRow stored, ProductChanged sent, Produ
         Attributes = PickKeys("attributes", sent.TypedAttributes, stored.Attributes),
         Components = Pick("components", sent.Components, stored.Components),
     };
+
+    // A display price that was sent with another price is outdated.
+    private long? KeepDisplayPrice() =>
+        Sets("price") && sent.Price?.Amount != stored.PriceMinor ? null : stored.DisplayPriceMinor;
 
     private ProductRow WithStock(ProductRow product, bool isRepeat)
     {

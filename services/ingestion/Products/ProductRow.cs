@@ -14,6 +14,8 @@ internal sealed record ProductRow
     public const string Select =
         "select (to_jsonb(p) - 'available_from' - 'available_until')::text, available_from, available_until";
 
+    public const string IsListedSql = "coalesce(listed_choice, listed, inference is null)";
+
     public static readonly JsonSerializerOptions Json =
         new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
 
@@ -51,6 +53,9 @@ internal sealed record ProductRow
 
     public string? PriceCurrency { get; init; }
 
+    /// <summary>In the currency of the price.</summary>
+    public long? DisplayPriceMinor { get; init; }
+
     public long? CostMinor { get; init; }
 
     public string? CostCurrency { get; init; }
@@ -62,6 +67,27 @@ internal sealed record ProductRow
     public StockReports? StockReports { get; init; }
 
     public bool Active { get; init; } = true;
+
+    /// <summary>Whether a person has chosen to list the product; null if nobody has.</summary>
+    public bool? ListedChoice { get; init; }
+
+    /// <summary>Whether its sender has stated that it is listed; null if it has not said.</summary>
+    public bool? Listed { get; init; }
+
+    /// <summary>The inferred reason not to list it, of <see cref="ListingReasons"/>; null if there is none.</summary>
+    public string? Inference { get; init; }
+
+    public bool IsListed => ListedChoice ?? Listed ?? Inference is null;
+
+    /// <summary>Tells the rows that this release has published from those of earlier ones.</summary>
+    public long ListingVersion => Version;
+
+    /// <summary>Whether its last description came from order lines instead of a catalogue.</summary>
+    public bool IsFromOrders { get; init; }
+
+    public bool? RequiresShipping { get; init; }
+
+    public bool BackordersAllowed { get; init; }
 
     public DateTimeOffset? AvailableFrom { get; init; }
 
@@ -77,7 +103,7 @@ internal sealed record ProductRow
 
     public IReadOnlyList<string>? Aliases { get; init; }
 
-    /// <summary>Whether only an undone import has listed the product.</summary>
+    /// <summary>Whether only an undone import has sent the product.</summary>
     public bool IsUndone { get; init; }
 
     public static ProductRow Parse((string Json, DateTime? From, DateTime? Until) row)
@@ -128,12 +154,15 @@ internal sealed record ProductRow
             ImageUrl = ImageUrl,
             Url = Url,
             Price = Amount(PriceMinor, PriceCurrency),
+            DisplayPrice = Amount(DisplayPriceMinor, PriceCurrency),
             Cost = Amount(CostMinor, CostCurrency),
             Stock = isGoods && Stock is { } units ? Math.Max(0, units) : null,
             BackOrders = isGoods && Stock < 0 ? -Stock : null,
             StockByLocation = isGoods ? StockReports?.GetAvailable() : null,
             StockReportedAt = StockToldAt?.ToUniversalTime(),
             Active = Active && isGoods,
+            Listed = IsListed,
+            BackordersAllowed = BackordersAllowed,
             AvailableFrom = AvailableFrom,
             AvailableUntil = AvailableUntil,
             Attributes = ProductAttributes.ToText(Attributes),

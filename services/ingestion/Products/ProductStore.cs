@@ -17,7 +17,8 @@ internal static class ProductStore
         version, event_id, name, names, type, group_id, group_name, options, brand, category, other_categories,
         description, image_url, url, price_minor, price_currency, cost_minor, cost_currency, stock, stock_told_at,
         stock_reports, active, available_from, available_until, attributes, components, changed_at, field_times,
-        is_undone, aliases
+        is_undone, aliases, listed_choice, listed, inference, listing_version, is_from_orders, requires_shipping,
+        backorders_allowed, display_price_minor
         """;
 
     private const string Upsert = $"""
@@ -87,7 +88,27 @@ internal static class ProductStore
         return written;
     }
 
-    public static Task SaveAsync(
+    /// <summary>Stores locked products as new versions, and returns the events that publish them.</summary>
+    public static async Task<List<ReadEvent>> CorrectAsync(
+        NpgsqlConnection connection,
+        IEnumerable<ProductRow> products,
+        ReadEvent cause,
+        MoneyConverter money,
+        CancellationToken cancellation)
+    {
+        var rows = products
+            .Select(row => row with { Version = row.Version + 1, EventId = Guid.CreateVersion7(cause.ReceivedAt) })
+            .ToList();
+        await SaveAsync(connection, rows, cancellation);
+        return rows.ConvertAll(row => cause with
+        {
+            EventId = row.EventId,
+            Kind = nameof(ProductChanged),
+            Message = row.ToMessage(cause.ReceivedAt, money),
+        });
+    }
+
+    private static Task SaveAsync(
         NpgsqlConnection connection, IEnumerable<ProductRow> products, CancellationToken cancellation)
     {
         var rows = JsonSerializer.Serialize(products, ProductRow.Json);

@@ -14,13 +14,14 @@ internal static class ProductUpdates
 
     // The fields that identify the product or describe the update without changing the product.
     private static readonly string[] _metadata =
-        ["product_id", "sku", "id", "currency", "changed_at", "backfill", "merge", "merge_attributes"];
+        ["product_id", "sku", "id", "currency", "changed_at", "backfill", "merge", "merge_attributes", "from_orders"];
 
     private static readonly string[] _content =
     [
         "name", "names", "type", "group", "group_name", "options", "brand", "category", "description", "image_url",
         "url", "price", "cost", "stock", "location", "stock_by_location", "active", "available_from",
-        "available_until", "attributes", "components", "aliases",
+        "available_until", "attributes", "components", "aliases", "listed", "backorders_allowed", "requires_shipping",
+        "display_price",
     ];
 
     private static readonly FrozenDictionary<string, string> _bySpelling = _metadata.Concat(_content)
@@ -42,6 +43,7 @@ internal static class ProductUpdates
             fields.Lenient.Fail(Reasons.UnknownField, name, "not a product field; send your own data in attributes");
         }
 
+        var (listed, requiresShipping) = (fields.Lenient.Flag("listed"), fields.Lenient.Flag("requires_shipping"));
         var valid = sent.Intersect(_content).Where(name => fields.Errors.FindIgnored($"$.{name}") is null).ToHashSet();
         var locations = ReadLocations(fields.Lenient);
         if (fields.Lenient.Id("location") is { } location)
@@ -71,6 +73,9 @@ internal static class ProductUpdates
         return new ProductUpdate(isPartial, valid, locations)
         {
             Aliases = ReadAliases(fields.Lenient),
+            IsFromOrders = fields.Lenient.Flag("from_orders") ?? false,
+            Listed = listed,
+            RequiresShipping = requiresShipping,
             IsOrdered = isMerge && !fields.IsMissing("changed_at"),
             MergedByKey = byKey.Where(name => isPartial && fields.IsObject(name)).ToDictionary(
                 name => name,

@@ -83,14 +83,15 @@ internal sealed class MatchedProductReader(
     // A variant without a page, image or price has that of its parent. Of several viewed sizes, the last one is shown.
     private static string BuildDetails(ProductSource source, EventQuery query) => $"""
         select distinct on (item)
-            m.product_id, own.name, coalesce(own.price, parent.price) as price, coalesce(own.url, parent.url) as url,
-            coalesce(own.image_url, parent.image_url) as image_url,
+            m.product_id, own.name,
+            coalesce(own.display_price, own.price, parent.display_price, parent.price) as price,
+            coalesce(own.url, parent.url) as url, coalesce(own.image_url, parent.image_url) as image_url,
             (select quantities[array_position(products, m.product_id)] from carts where customer_id = p.customer_id),
             place, {(source.Reason == "viewed" ? "coalesce(own.group_id, m.product_id)" : "m.product_id")} as item
         from ({BuildMatches(source, query)}) m
         left join lateral (select c.* from products c where product_id = m.product_id limit 1) own on true
         left join lateral (select c.* from products c where product_id = own.group_id limit 1) parent on true
-        where (own.is_active and parent.is_active and not own.is_charge) is not false
+        where (own.is_active and parent.is_active and own.is_listed and parent.is_listed and not own.is_charge) is not false
         order by item, place, m.product_id
         """;
 

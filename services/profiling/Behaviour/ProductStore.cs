@@ -14,16 +14,17 @@ internal sealed class ProductStore(NpgsqlDataSource database)
         with saved as (
             insert into products (
                 product_id, version, name, categories, brand, price, is_charge, group_id, category_paths, attributes,
-                cost, url, image_url, is_active, group_name)
+                cost, url, image_url, is_active, group_name, is_listed, display_price)
             values (
                 @ProductId, @Version, @Name, @categories, @Brand, @price, @isCharge, @Group, nullif(@paths, '{}'),
-                @attributes::jsonb, @cost, @Url, @ImageUrl, @Active, @GroupName)
+                @attributes::jsonb, @cost, @Url, @ImageUrl, @Active, @GroupName, @Listed, @displayPrice)
             on conflict (product_id) do update
             set version = excluded.version, name = excluded.name, categories = excluded.categories,
                 brand = excluded.brand, price = excluded.price, is_charge = excluded.is_charge,
                 group_id = excluded.group_id, category_paths = excluded.category_paths,
                 attributes = excluded.attributes, cost = excluded.cost, url = excluded.url,
-                image_url = excluded.image_url, is_active = excluded.is_active, group_name = excluded.group_name
+                image_url = excluded.image_url, is_active = excluded.is_active, group_name = excluded.group_name,
+                is_listed = excluded.is_listed, display_price = excluded.display_price
             where products.version <= excluded.version
             returning product_id, price, brand, group_id, category_paths, attributes
         )
@@ -54,6 +55,8 @@ internal sealed class ProductStore(NpgsqlDataSource database)
             product.Url,
             product.ImageUrl,
             product.Active,
+            product.Listed,
+            displayPrice = product.DisplayPrice?.BaseAmount,
             paths = product.Categories?.ToArray() ?? (product.Category is { } path ? [path] : []),
             attributes = GetAttributes(product),
             cost = product.Cost?.BaseAmount,

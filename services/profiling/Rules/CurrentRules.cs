@@ -11,17 +11,18 @@ internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger
     : PollingCache("the rules", TimeSpan.FromSeconds(1), logger)
 {
     private volatile ServedRules _served = ServedRules.None;
-    private bool _hasCatalogue;
+    private long? _listingHash;
 
-    // Products in mined rules that are missing from the catalogue. Their rules are served once they are added.
+    // Products in mined rules that are not listed in the catalogue. Their rules are served once they are.
     private string[] _unlisted = [];
 
     public ServedRules Served => _served;
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
-        var hasCatalogue = _hasCatalogue || await store.HasCatalogueAsync(cancellation);
-        var isStale = hasCatalogue != _hasCatalogue
+        var listingHash = await store.FindListingHashAsync(cancellation);
+        var hasCatalogue = listingHash is not null;
+        var isStale = listingHash != _listingHash
             || (_unlisted.Length > 0 && (await store.ReadProductsAsync(_unlisted, cancellation)).Count > 0);
         if (await store.ReadNewestAsync(isStale ? 0 : _served.RunId, cancellation) is { } newest)
         {
@@ -35,7 +36,7 @@ internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger
                 : [];
         }
 
-        _hasCatalogue = hasCatalogue;
+        _listingHash = listingHash;
     }
 }
 

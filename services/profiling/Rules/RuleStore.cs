@@ -37,7 +37,8 @@ internal sealed class RuleStore(NpgsqlDataSource database)
             )
             select customer_id, placed_at, coalesce(segments, '{}') as segments,
                    array(select id from unnest(products) as id
-                         where id <> all(array(select product_id from products where is_charge))) as products
+                         where id not in (
+                             select product_id from products where is_charge or not is_listed)) as products
             from recent
             left join own using (order_id)
             where withdrawn is not true
@@ -46,20 +47,25 @@ internal sealed class RuleStore(NpgsqlDataSource database)
         return await database.QueryAsync<PlacedOrder>(Sql, new { days, max }, cancellation);
     }
 
-    /// <summary>Returns whether the shop has sent any products.</summary>
-    public Task<bool> HasCatalogueAsync(CancellationToken cancellation) =>
-        database.ExecuteScalarAsync<bool>("select exists (select from products)", null, cancellation);
+    /// <summary>Returns a value that changes with the unlisted products, or null if there is no catalogue.</summary>
+    public Task<long?> FindListingHashAsync(CancellationToken cancellation) => database.ExecuteScalarAsync<long?>(
+        """
+        select (select coalesce(sum(hashtext(product_id)), 0) from products where not is_listed)
+        where exists (select from products)
+        """,
+        null,
+        cancellation);
 
-    /// <summary>Returns product details by id, including those of the variants of some groups.</summary>
+    /// <summary>Returns listed products by id, including those of the variants of some groups.</summary>
     public async Task<IReadOnlyDictionary<string, RuleProduct>> ReadProductsAsync(
         IEnumerable<string> ids, CancellationToken cancellation, params string[] groups)
     {
         const string Sql = """
             select product_id, name, group_id, group_name, array_to_string(categories, ' / ') as category
-            from products where product_id = any(@ids)
+            from products where product_id = any(@ids) and is_listed
             union
             select product_id, name, group_id, group_name, array_to_string(categories, ' / ')
-            from products where cardinality(@groups) > 0 and group_id = any(@groups)
+            from products where cardinality(@groups) > 0 and group_id = any(@groups) and is_listed
             """;
 
         var rows = await database.QueryAsync<RuleProduct>(

@@ -22,6 +22,6 @@ internal static class FilterEndpoints
             [.. expression?.GetWarnings(catalogue.Terms) ?? []],
             expression is { UsesPage: true } ? null : catalogue.Groups.Count(group =>
                 group.Variants.DefaultIfEmpty(group).Any(one => one.Facts is { Master: { } master } facts
-                    && facts.CanBeSoldAt(now) && expression?.Matches(new(master, Page: null)) is not false)));
+                    && facts.CanBeShownAt(now) && expression?.Matches(new(master, Page: null)) is not false)));
     }
 }

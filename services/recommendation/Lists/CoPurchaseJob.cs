@@ -19,20 +19,20 @@ internal sealed class CoPurchaseJob(
     : LeasedJob("bought-together", options.Value.TogetherInterval, leases, logger)
 {
     // The first run always counts, because the groups or the settings may have changed.
-    private int _countedGrouping = -1;
+    private (int, int)? _countedCatalogue;
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var (newest, counted) = await baskets.ReadNewestAsync(cancellation);
-        var grouping = catalogue.GroupingVersion;
-        if (newest == counted && (newest == 0 || grouping == _countedGrouping))
+        var versions = (catalogue.GroupingVersion, catalogue.ListingVersion);
+        if (newest == counted && (newest == 0 || versions == _countedCatalogue))
         {
             return;
         }
 
         using var span = Telemetry.Source.StartActivity("count what is bought together");
         await span.WatchAsync(CountAsync(newest, cancellation));
-        _countedGrouping = grouping;
+        _countedCatalogue = versions;
     }
 
     private async Task CountAsync(long newest, CancellationToken cancellation)

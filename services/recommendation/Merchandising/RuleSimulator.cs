@@ -61,10 +61,11 @@ internal static class RuleSimulator
     /// <summary>Returns the products that a response would have contained under a set of rules.</summary>
     public static string[] Replay(RuleSet rules, ResponseSample sample, Catalogue catalogue, DateTimeOffset now)
     {
+        rules = rules.ForPage(sample.Page, catalogue);
         var choice = new VariantChoice(rules, sample.IsKnown, now, filter: null);
         var injected = rules.GetInjected(sample.IsKnown, now)
             .Select(id => catalogue.Find(id) is { IsVariant: false } group ? choice.FindAny(group)?.Product.Id : id)
-            .OfType<string>().Where(catalogue.CanBeSold);
+            .OfType<string>().Where(catalogue.CanBeShown);
         RuleCandidate[] candidates =
         [
             .. sample.Candidates.UnionBy(injected, catalogue.GetGroupId).Select(Choose)
@@ -124,6 +125,18 @@ internal static class RuleSimulator
             yield break;
         }
 
+        // Rules for certain pages meet only where both apply.
+        var first = RuleSet.Compile([rule], AnyPlacement(mine));
+        var second = RuleSet.Compile([other], AnyPlacement(theirs));
+        var shared = samples.Select(sample => sample.Page).Prepend([])
+            .Concat(new[] { mine, theirs }.SelectMany(plan => plan.When.Page?.Products ?? [], (_, id) => new[] { id }))
+            .FirstOrDefault(ids => !first.ForPage(ids, catalogue).IsEmpty && !second.ForPage(ids, catalogue).IsEmpty);
+        if (shared is null)
+        {
+            yield break;
+        }
+
+        (first, second) = (first.ForPage(shared, catalogue), second.ForPage(shared, catalogue));
         if (mine.Pin is { } position && position == theirs.Pin)
         {
             var wins = mine.Priority > theirs.Priority ? "this rule" : $"rule {other.Number}";
@@ -135,8 +148,6 @@ internal static class RuleSimulator
             yield break;
         }
 
-        var first = RuleSet.Compile([rule], AnyPlacement(mine));
-        var second = RuleSet.Compile([other], AnyPlacement(theirs));
         var both = samples.SelectMany(sample => sample.Candidates).Concat(mine.When.Products).Distinct()
             .Select(id => new RuleCandidate(id, catalogue.Find(id)?.Facts.Master))
             .FirstOrDefault(candidate =>

@@ -18,9 +18,9 @@ internal sealed class SampleStore(NpgsqlDataSource database, ErasedIds erased)
     {
         const string Sql = """
             insert into answer_samples (answer_id, served_at, placement, customer_id, anonymous_id, shown, propensities,
-                                        candidates, sources)
+                                        candidates, sources, page)
             values (@AnswerId, @ServedAt, @Placement, @CustomerId, @AnonymousId, @Shown, @Propensities, @Candidates,
-                    @Sources)
+                    @Sources, @Page)
             """;
 
         var sampled = responses.Where(response => response.Candidates is not null).ToArray();
@@ -46,6 +46,7 @@ internal sealed class SampleStore(NpgsqlDataSource database, ErasedIds erased)
                     Propensities = response.Message.Propensities?.ToArray(),
                     Candidates = response.Candidates!.ToArray(),
                     Sources = response.Sources.ToArray(),
+                    Page = response.Page.ToArray(),
                 },
                 cancellation);
         }
@@ -61,7 +62,7 @@ internal sealed class SampleStore(NpgsqlDataSource database, ErasedIds erased)
     {
         const string Sql = """
             select answer_id, placement, customer_id is not null as is_known, shown, propensities, candidates,
-                   sources,
+                   sources, page,
                    coalesce((
                        select array_agg(product_id) from answer_touches touch
                        where touch.answer_id = answer_samples.answer_id and clicked), '{}') as clicked
@@ -114,6 +115,9 @@ internal sealed record ResponseSample
 
     /// <summary>The list that each candidate came from.</summary>
     public required string[] Sources { get; init; }
+
+    /// <summary>The products of the page or the cart.</summary>
+    public string[] Page { get; init; } = [];
 
     /// <summary>The products in the response that were clicked.</summary>
     public required string[] Clicked { get; init; }

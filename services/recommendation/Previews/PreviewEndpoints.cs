@@ -97,14 +97,15 @@ internal static class PreviewEndpoints
         RecommendedProduct item, RecommendationRequest request, Catalogue catalogue, DateTimeOffset now)
     {
         var master = catalogue.Find(item.ProductId)?.Facts.Master;
-        var rules = request.Rules.Explain(new(item.ProductId, master), request.CustomerId is not null, now);
+        var rules = request.Rules.ForPage(request.Page, catalogue)
+            .Explain(new(item.ProductId, master), request.CustomerId is not null, now);
         return new PreviewProduct
         {
             Position = item.Position,
             ProductId = item.ProductId,
             Name = item.Name ?? item.ProductId,
             Category = master?.Category,
-            Price = master?.Price,
+            Price = item.Price?.Amount,
             ImageUrl = item.ImageUrl,
             Attributes = item.Attributes,
             Source = item.Source,

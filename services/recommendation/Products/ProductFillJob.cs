@@ -4,7 +4,7 @@ using Ecom.Storage.Jobs;
 
 namespace Ecom.Recommendation.Products;
 
-/// <summary>Reads the catalogue from ingestion once, for the fields that earlier releases did not store.</summary>
+/// <summary>Reads the catalogue from ingestion, for the fields that earlier releases did not store.</summary>
 internal sealed class ProductFillJob(
     CatalogueStore store,
     IServiceProvider services,
@@ -14,7 +14,8 @@ internal sealed class ProductFillJob(
 {
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        if (configuration["Services:Ingestion"] is null || !await store.LacksDetailsAsync(cancellation))
+        if (configuration["Services:Ingestion"] is null
+            || await store.FindIncompleteAsync(cancellation) is not { } began)
         {
             return;
         }
@@ -23,10 +24,10 @@ internal sealed class ProductFillJob(
         {
             foreach (var message in page.Messages)
             {
-                await store.FillDetailsAsync(message.As<ProductChanged>(), cancellation);
+                await store.FillAsync(message.As<ProductChanged>(), cancellation);
             }
         }
 
-        await store.CompleteDetailsAsync(cancellation);
+        await store.CompleteFillAsync(began, cancellation);
     }
 }

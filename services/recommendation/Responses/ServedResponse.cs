@@ -35,6 +35,9 @@ internal sealed record ServedResponse
     /// <summary>Name of the list that each candidate came from.</summary>
     public IReadOnlyList<string> Sources { get; init; } = [];
 
+    /// <summary>The products of the page or the cart.</summary>
+    public IReadOnlyList<string> Page { get; init; } = [];
+
     /// <summary>The <see cref="Visitor"/> keys of the customer and the browser.</summary>
     public IEnumerable<string> Visitors
     {

@@ -18,16 +18,16 @@ internal static class Reasons
         }
 
         // A parent without a name of its own has that of an arbitrary variant.
+        var isOfPage = reason.Kind is ReasonKind.GoesWith or ReasonKind.SimilarTo or ReasonKind.BoughtTogether;
         if (because is { IsListed: false, Facts.Master.GroupName: null })
         {
-            var isOfPage = reason.Kind is ReasonKind.GoesWith or ReasonKind.SimilarTo or ReasonKind.BoughtTogether;
             because = FindVariant(because, state, isOfPage ? anchors : []) ?? because;
         }
 
         // A customer knows what they bought, even if the shop has withdrawn it since.
         return because.IsPublishedAt(now) || (reason.Kind == ReasonKind.BecauseYouBought && !because.Facts.IsUnlisted)
             ? reason with { Because = because }
-            : new(ReasonKind.ForYou);
+            : new(isOfPage ? ReasonKind.Catalogue : ReasonKind.ForYou);
     }
 
     private static Product? FindVariant(Product group, VisitorState state, IReadOnlyList<string> anchors)
@@ -49,7 +49,7 @@ internal static class Reasons
     private static ReasonValues FromSource(in Candidate candidate, VisitorState state, byte[]? segment) =>
         candidate.Source switch
         {
-            _ when candidate.Reason is { } kind => new(kind),
+            _ when candidate.Reason is { } kind => new(kind, kind == ReasonKind.GoesWith ? candidate.Because : null),
             ListSource.RecentlyViewed => new(ReasonKind.RecentlyViewed),
             ListSource.BuyAgain => new(ReasonKind.BuyAgain),
             ListSource.NewArrivals => new(ReasonKind.NewArrival),
@@ -57,16 +57,20 @@ internal static class Reasons
             ListSource.BoughtTogether =>
                 new(ReasonKind.BoughtTogether, candidate.Because, candidate.Together, candidate.AnchorBaskets),
             ListSource.Similar when IsSubstitute(candidate) => new(ReasonKind.SimilarTo, candidate.Because),
-            ListSource.Similar => new(ReasonKind.GoesWith, candidate.Because),
+            ListSource.Similar when candidate.IsFromEvents => new(ReasonKind.GoesWith, candidate.Because),
             ListSource.Segment => new(ReasonKind.PopularInSegment, Segment: segment),
             ListSource.Trending => new(ReasonKind.Trending),
-            ListSource.Catalogue => new(ReasonKind.Catalogue),
+            ListSource.Similar or ListSource.Catalogue => new(ReasonKind.Catalogue),
             _ => new(ReasonKind.Popular),
         };
 
-    private static bool IsSubstitute(in Candidate candidate) =>
-        candidate.Because is { } other && GetCategory(other) is not 0 and var category
-        && category == GetCategory(candidate.Product);
+    // Without categories, only their texts can show that two products are alike.
+    private static bool IsSubstitute(in Candidate candidate) => candidate.Because is { } other
+        && (GetCategory(other), GetCategory(candidate.Product)) switch
+        {
+            (0, _) or (_, 0) => !candidate.IsFromEvents,
+            var (first, second) => first == second,
+        };
 
     // Some shops send the category only with the parent, and others only with its variants.
     private static int GetCategory(Product product) =>

@@ -68,7 +68,7 @@ internal static class RecommendationEndpoints
 
     // Here productId is the product to explain. The product on the page and the cart are both passed as cart.
     private static async Task<Results<Ok<Explanation>, ValidationProblem, ProblemHttpResult>> ExplainRecommendation(
-        Recommendations recommendations,
+        Explainer explainer,
         RequestValidator validator,
         CurrentSettings settings,
         HttpRequest http,
@@ -88,7 +88,7 @@ internal static class RecommendationEndpoints
                 new Dictionary<string, string[]> { ["productId"] = ["Required: the product to explain."] });
         }
 
-        return await recommendations.ExplainAsync(request, query.ProductId) is { } explanation
+        return await explainer.ExplainAsync(request, query.ProductId) is { } explanation
             ? TypedResults.Ok(explanation)
             : UnknownProduct(query.ProductId);
     }

@@ -21,10 +21,11 @@ internal static class SourceLists
         VisitorState state,
         (int Together, int Of) counts = default,
         string? segment = null,
-        ReasonKind? kind = null)
+        ReasonKind? kind = null,
+        bool isFromEvents = false)
     {
         var candidate = new Candidate { Product = product, Source = source, Because = because, Reason = kind };
-        (candidate.Together, candidate.AnchorBaskets) = counts;
+        ((candidate.Together, candidate.AnchorBaskets), candidate.IsFromEvents) = (counts, isFromEvents);
         var reason = Reasons.Choose(candidate, state, ProductCard.Escape(segment ?? ""), [], DateTimeOffset.MaxValue);
         var json = new ArrayBufferWriter<byte>();
         default(CardFormat).GetReasons()[(int)reason.Kind].Write(json, reason, language: null);

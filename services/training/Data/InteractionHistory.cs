@@ -35,7 +35,7 @@ internal sealed record InteractionHistory
 
     public required DataSet DataSet { get; init; }
 
-    /// <summary>Reads rows and sorts them into the canonical order.</summary>
+    /// <summary>Reads the rows of listed products and sorts them into the canonical order.</summary>
     /// <param name="lines">The rows.</param>
     /// <param name="source">The path that they are read from.</param>
     /// <param name="historyDays">The number of days to retain before the newest row, or null for all.</param>
@@ -51,6 +51,8 @@ internal sealed record InteractionHistory
     {
         var (customers, products, kinds) = (new IdIndex(), new IdIndex(), new IdIndex());
         var groups = new ProductGroups(catalogue);
+        var merged = groups.Merge();
+        var unlisted = merged.Where(product => !product.Listed).Select(product => product.ProductId).ToHashSet();
         var events = new List<TimedInteraction>();
         await foreach (var line in lines.WithCancellation(cancellation))
         {
@@ -60,18 +62,18 @@ internal sealed record InteractionHistory
                     + "Weights must not be negative: check the feature store.");
             }
 
-            events.Add(new TimedInteraction(
-                customers.Add(line.Visitor),
-                products.Add(groups.GetGroup(line.ProductId)),
-                line.At,
-                line.Weight,
-                kinds.Add(EventKind.Normalise(line.Kind))));
+            if (groups.GetGroup(line.ProductId) is var group && !unlisted.Contains(group))
+            {
+                var kind = kinds.Add(EventKind.Normalise(line.Kind));
+                events.Add(new(customers.Add(line.Visitor), products.Add(group), line.At, line.Weight, kind));
+            }
         }
 
         if (events.Count == 0)
         {
+            var problem = unlisted.Count > 0 ? "has no listed product" : "is empty";
             throw new TrainingException(
-                $"There are no interactions yet ({source} is empty). Import a history or send events first.");
+                $"There are no interactions yet ({source} {problem}). Import a history or send events first.");
         }
 
         if (historyDays is { } days)
@@ -80,7 +82,8 @@ internal sealed record InteractionHistory
             events.RemoveAll(one => one.At < first);
         }
 
-        var active = groups.Merge().Where(product => product.Active).Select(product => products.Add(product.ProductId));
+        var active = merged.Where(product => product is { Active: true, Listed: true })
+            .Select(product => products.Add(product.ProductId));
         var history = Canonical(events, customers.Ids, products, [.. active], kinds.Ids, source);
         return history with { Attributes = ContentFeatures.CreateMatrix(catalogue, history.Products) };
     }

@@ -14,17 +14,20 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
     private const string Upsert = """
         insert into products (
             product_id, version, name, brand, category, price, active, group_id, group_version, group_name, currency,
-            other_categories, attributes, details, description_terms, content_version)
+            other_categories, attributes, details, description_terms, content_version, listed, listing_version)
         values (
             @ProductId, @Version, @Name, @Brand, @Category, @Price, @Active, @GroupId, @Version, @GroupName, @Currency,
-            @OtherCategories, @Attributes, convert_from(@Details, 'UTF8')::json, @DescriptionTerms, @Version)
+            @OtherCategories, @Attributes, convert_from(@Details, 'UTF8')::json, @DescriptionTerms, @Version, @Listed,
+            @Version)
         on conflict (product_id) do update
         set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
             price = excluded.price, active = excluded.active, group_id = excluded.group_id,
             group_version = excluded.version, group_name = excluded.group_name, currency = excluded.currency,
             other_categories = excluded.other_categories, attributes = excluded.attributes, details = excluded.details,
-            description_terms = excluded.description_terms, content_version = excluded.version
-        where products.version <= excluded.version and products.content_version < excluded.version
+            description_terms = excluded.description_terms, content_version = excluded.version,
+            listed = excluded.listed, listing_version = excluded.version
+        where products.version <= excluded.version
+            and least(products.content_version, products.listing_version) < excluded.version
         """;
 
     public Task UpsertAsync(ProductChanged product, CancellationToken cancellation)
@@ -39,6 +42,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             entry.Category,
             entry.Price,
             entry.Active,
+            entry.Listed,
             entry.GroupId,
             entry.GroupName,
             entry.Currency,
@@ -52,13 +56,13 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
 
     /// <summary>Returns the products that were stored by a release that kept fewer facts.</summary>
     public Task<List<string>> ListIncompleteAsync(CancellationToken cancellation) => database.QueryAsync<string>(
-        "select product_id from products where content_version < version", null, cancellation);
+        "select product_id from products where least(content_version, listing_version) < version", null, cancellation);
 
     /// <summary>Every product, by id.</summary>
     public async Task<IReadOnlyList<CatalogueProduct>> ListAsync(CancellationToken cancellation)
     {
         const string Sql = """
-            select product_id, version, name, brand, category, price, currency, active, group_id, group_name,
+            select product_id, version, name, brand, category, price, currency, active, listed, group_id, group_name,
                 other_categories, attributes, convert_to(details::text, 'UTF8') as details, description_terms
             from products
             order by product_id collate "C"

@@ -138,13 +138,28 @@ public sealed class Blend : IRecommender
         scores.Clear();
         for (var member = 0; member < _members.Length; member++)
         {
-            _members[member].Similar(item, own);
-            own[item] = 0;
-            // A negative weight corrects the other members' scores for a history. It does not mean dissimilarity.
-            TensorPrimitives.MultiplyAdd(own, Math.Max(0, _weights[member]) * InverseDeviation(own), scores, scores);
+            var scale = ScoreSimilar(member, item, own);
+            TensorPrimitives.MultiplyAdd(own, scale, scores, scores);
         }
 
         ArrayPool<float>.Shared.Return(rented);
+    }
+
+    /// <summary>Returns the part of each similarity to an item that comes from attributes instead of events.</summary>
+    public float[] GetContentScores(int item, int[] others)
+    {
+        ArgumentNullException.ThrowIfNull(others);
+        var member = Array.FindIndex(_members, one => one is ContentSimilarity);
+        if (member < 0)
+        {
+            return new float[others.Length];
+        }
+
+        var own = ArrayPool<float>.Shared.Rent(_itemIds.Length);
+        var scale = ScoreSimilar(member, item, own.AsSpan(0, _itemIds.Length));
+        var scores = Array.ConvertAll(others, other => scale * own[other]);
+        ArrayPool<float>.Shared.Return(own);
+        return scores;
     }
 
     /// <inheritdoc/>
@@ -195,5 +210,14 @@ public sealed class Blend : IRecommender
         var mean = TensorPrimitives.Sum(scores) / scores.Length;
         var variance = (TensorPrimitives.SumOfSquares(scores) / scores.Length) - (mean * mean);
         return variance > 1e-20f ? 1 / MathF.Sqrt(variance) : 0;
+    }
+
+    // Writes a member's similarities, and returns their factor in the blend. A negative weight corrects the other
+    // members' scores for a history, and does not mean dissimilarity.
+    private float ScoreSimilar(int member, int item, Span<float> scores)
+    {
+        _members[member].Similar(item, scores);
+        scores[item] = 0;
+        return Math.Max(0, _weights[member]) * InverseDeviation(scores);
     }
 }

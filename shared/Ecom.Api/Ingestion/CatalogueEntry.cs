@@ -30,6 +30,21 @@ public sealed record CatalogueEntry
     /// <summary>Whether the product is on sale.</summary>
     public required bool Active { get; init; }
 
+    /// <summary>Whether shoppers can find it in the web shop. Only listed products are recommended.</summary>
+    public bool Listed { get; init; } = true;
+
+    /// <summary>What decides that: choice, shop, add_on or orders_only. It is null by default.</summary>
+    public string? ListedReason { get; init; }
+
+    /// <summary>Whether it can be ordered while it is out of stock.</summary>
+    public bool BackordersAllowed { get; init; }
+
+    /// <summary>Whether it is shipped; null if unknown.</summary>
+    public bool? RequiresShipping { get; init; }
+
+    /// <summary>The price that the shop's pages show, in minor units; null if that is the price.</summary>
+    public long? DisplayPrice { get; init; }
+
     /// <summary>"goods", "tip", "shipping" or "fee".</summary>
     public required string Type { get; init; }
 

@@ -40,9 +40,9 @@ public sealed record Explanation
     public required IReadOnlyList<SourceList> Lists { get; init; }
 
     /// <summary>
-    /// Why the product is excluded regardless of its lists: not_sold, anchor, bought, hidden, in_cart, asked_out,
-    /// shown_before, filtered (allowed again if the filter is relaxed) or seen (allowed again if nothing else is left).
-    /// It is null if the product is not excluded.
+    /// Why the product is excluded regardless of its lists: not_sold, unlisted, anchor, bought, hidden, in_cart,
+    /// asked_out, shown_before, filtered (allowed again if the filter is relaxed) or seen (allowed again if nothing
+    /// else is left). It is null if the product is not excluded.
     /// </summary>
     public string? Exclusion { get; init; }
 

@@ -40,6 +40,13 @@ public sealed record PlacementSettings
     public IReadOnlyList<string> Fallback { get; set => field = value ?? []; } = [];
 
     /// <summary>
+    /// Whether the list stays short or empty when its sources run out. The fallback is then not used, and only rules
+    /// add other products. The default is false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllowShort { get; set; }
+
+    /// <summary>
     /// The number of products to return if the request does not specify one, from 1 to 200. The default is 10.
     /// </summary>
     public int Count { get; set; } = 10;

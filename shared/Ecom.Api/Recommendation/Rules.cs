@@ -108,6 +108,13 @@ public sealed record RuleCondition
     /// <summary>The visitors that the rule applies to: known, anonymous, or null for all.</summary>
     public string? Visitor { get; set; }
 
+    /// <summary>
+    /// Limits the rule to requests whose product, or a product in whose cart, matches this condition. It has the same
+    /// fields, except page and visitor.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RuleCondition? Page { get; set; }
+
     /// <summary>Whether there is no condition on products.</summary>
     [JsonIgnore]
     public bool IsEmpty =>

@@ -62,6 +62,9 @@ public sealed record ProductChanged
     /// <summary>List price; null if unknown.</summary>
     public Money? Price { get; init; }
 
+    /// <summary>The price that the shop's pages show, such as with tax; null if that is the list price.</summary>
+    public Money? DisplayPrice { get; init; }
+
     /// <summary>The shop's cost per unit; null if unknown.</summary>
     public Money? Cost { get; init; }
 
@@ -85,6 +88,12 @@ public sealed record ProductChanged
 
     /// <summary>False when the shop no longer sells it.</summary>
     public bool Active { get; init; } = true;
+
+    /// <summary>False when shoppers cannot find it in the web shop, so that it must not be recommended.</summary>
+    public bool Listed { get; init; } = true;
+
+    /// <summary>Whether it can be ordered while it is out of stock.</summary>
+    public bool BackordersAllowed { get; init; }
 
     /// <summary>The start of availability in UTC, inclusive; null if there is none.</summary>
     public DateTimeOffset? AvailableFrom { get; init; }

@@ -44,6 +44,15 @@ public static class ColumnName
             indexes.TryAdd(Normalise(Split(name).Name), index);
         }
 
+        // Shopify puts the shop's own title before the key of a metafield: "Hide (product.metafields.seo.hidden)".
+        foreach (var (index, name) in header.Index())
+        {
+            if (name.IndexOf("(product.metafields.", StringComparison.Ordinal) is > 0 and var key)
+            {
+                indexes.TryAdd(Normalise(name[key..]), index);
+            }
+        }
+
         if (isCommon && header.Any(name => name.Contains('.', StringComparison.Ordinal)))
         {
             var hasLines = header.Any(name => name.Contains('.', StringComparison.Ordinal)

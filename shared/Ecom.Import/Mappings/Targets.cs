@@ -94,7 +94,7 @@ public static class Targets
         "option1", "option2", "option3", "option1Name", "option2Name", "option3Name", "buyerName", IsReturn, Location,
         "variants", "unsubscribed", "firstName", "street", "postcode",
         "reportedBy", "avsStreet", "providerRisk", "declineCode", "wallet", "dispute", "disputeCategory",
-        "disputeStatus",
+        "disputeStatus", "hidden", "unpublished", "unsearchable", "backorders",
     ];
 
     private static readonly HashSet<string> _numbers = new(StringComparer.Ordinal)

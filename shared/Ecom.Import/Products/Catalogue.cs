@@ -128,10 +128,6 @@ public sealed class Catalogue
         }
     }
 
-    /// <summary>The ids of the products in product files.</summary>
-    public IEnumerable<string> ListedIds =>
-        _items.Where(item => item.Value.Listed is not null).Select(item => item.Key);
-
     /// <summary>The ids of the products whose name is known only from orders.</summary>
     public IEnumerable<string> OnlySoldIds =>
         _items.Where(item => item.Value is { HasName: false, Sales: > 0 }).Select(item => item.Key);

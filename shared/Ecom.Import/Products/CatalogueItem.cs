@@ -9,6 +9,9 @@ public sealed class CatalogueItem
 {
     private (MappedTable Table, string Key, string? Variant)[] _origins = [];
 
+    // The order lines that need shipping, less those that do not.
+    private int _shippedLines;
+
     /// <summary>The fields from product files; null if no file lists the product.</summary>
     public Dictionary<string, object?>? Listed { get; private set; }
 
@@ -26,6 +29,8 @@ public sealed class CatalogueItem
     public DateTimeOffset SoldAt { get; private set; }
 
     public int Sales { get; private set; }
+
+    private bool? RequiresShipping => _shippedLines == 0 ? null : _shippedLines > 0;
 
     /// <summary>Whether a product file provides the name.</summary>
     public bool HasName => Listed?.ContainsKey("name") == true;
@@ -79,9 +84,9 @@ public sealed class CatalogueItem
             Listed.TryAdd(field, parent[field]);
         }
 
-        if (parent.GetValueOrDefault("active") is false)
+        foreach (var field in parent.Keys.Intersect(["active", "listed"]).Where(field => parent[field] is false))
         {
-            Listed["active"] = false;
+            Listed[field] = false;
         }
     }
 
@@ -89,6 +94,7 @@ public sealed class CatalogueItem
     public void AddSale(ShopOrder order, ShopLine line)
     {
         Sales++;
+        _shippedLines += line.Row.Flag("requiresShipping") switch { true => 1, false => -1, null => 0 };
         if (order.PlacedAt >= SoldAt)
         {
             (SoldAt, Currency) = (order.PlacedAt, order.Currency);
@@ -118,6 +124,11 @@ public sealed class CatalogueItem
             (listed["price"], listed["currency"]) = (Price, Currency);
         }
 
+        if (RequiresShipping is { } requiresShipping)
+        {
+            listed.TryAdd("requires_shipping", requiresShipping);
+        }
+
         return JsonSerializer.SerializeToUtf8Bytes(listed);
     }
 
@@ -132,6 +143,8 @@ public sealed class CatalogueItem
             ["price"] = Price > 0 ? Price : null,
             ["currency"] = Currency,
             ["active"] = true,
+            ["requires_shipping"] = RequiresShipping,
+            ["from_orders"] = true,
             ["changed_at"] = changedAt.UtcDateTime,
             ["backfill"] = true,
         });

@@ -8,6 +8,8 @@ public sealed class ListedProduct
 {
     internal const string StockByLocation = "stock_by_location";
 
+    private static readonly string[] _hiding = ["hidden", "unpublished", "unsearchable"];
+
     private readonly Record[] _rows;
     private readonly Record? _parent;
 
@@ -57,13 +59,15 @@ public sealed class ListedProduct
             ["brand"] = Inherit("brand"),
             ["category"] = Inherit("category") ?? ProductDetails.SplitCategories(Inherit("categories")),
             ["description"] = description == name ? null : description,
-            ["image_url"] = ProductDetails.GetFirstUrl(row["image"] ?? _rows.First("groupImage") ?? _parent?["image"]),
+            ["image_url"] = ProductDetails.GetCardImage(row["image"] ?? _rows.First("groupImage") ?? _parent?["image"]),
             ["url"] = ProductDetails.GetFirstUrl(Inherit("link")),
             ["price"] = row.Number(Targets.Price, errors),
             ["cost"] = row.Number("cost", errors),
             ["currency"] = row.Currency(),
             ["active"] = _parent?.Flag("active") == false ? false
                 : (row["active"] is null ? _rows.With("active") : row)?.Flag("active", errors),
+            ["backorders_allowed"] = row.Flag("backorders"),
+            ["requires_shipping"] = row.Flag("requiresShipping"),
             ["available_from"] = row.Time("from", errors)?.UtcDateTime,
             ["available_until"] = row.Time("until", errors)?.UtcDateTime,
             ["attributes"] = ProductDetails.GetByPrefix(row, Targets.Attribute, field => row[field]),
@@ -76,6 +80,12 @@ public sealed class ListedProduct
             product["stock"] = ReadStock(row, errors);
         }
 
+        // A shop also publishes its add-ons, so a product that is not hidden is left to inference.
+        if (_hiding.Any(row.Table.Has))
+        {
+            product["listed"] = Array.Exists(_hiding, field => IsHidden(row, field)) ? false : null;
+        }
+
         // A file may have columns for only some of the attributes.
         if (product.ContainsKey("attributes"))
         {
@@ -86,6 +96,10 @@ public sealed class ListedProduct
 
         string? Inherit(string field) => row[field] ?? _rows.First(field);
     }
+
+    // A variation of WooCommerce says "visible" even if its parent is hidden.
+    private bool IsHidden(Record row, string field) =>
+        new[] { _parent, row[field] is null ? _rows.With(field) : row }.Any(one => one?.Flag(field) == true);
 
     private static bool IsParent(Record row) => row[Targets.Type] == OrderState.None && !row.Table.Mapping.IsCommon;
 

@@ -8,6 +8,7 @@ namespace Ecom.Import.Products;
 internal static partial class ProductDetails
 {
     private const int MaxDescriptionLength = 2000;
+    private const int CardImageWidth = 600;
     private const string MagentoRoot = "Default Category";
 
     private static readonly string[] _numberedOptions = ["option1", "option2", "option3"];
@@ -74,6 +75,13 @@ internal static partial class ProductDetails
     public static string? GetFirstUrl(string? list) =>
         list?.StartsWith("http", StringComparison.OrdinalIgnoreCase) == true
             ? NextUrl().Split(list, 2)[0].Trim() : null;
+
+    /// <summary>Returns the first picture of a list. Shopify's servers scale it to the width of a card.</summary>
+    public static string? GetCardImage(string? list) =>
+        GetFirstUrl(list) is var url && url?.StartsWith("https://cdn.shopify.com/", StringComparison.Ordinal) == true
+            && !url.Contains("width=", StringComparison.Ordinal)
+            ? $"{url}{(url.Contains('?', StringComparison.Ordinal) ? '&' : '?')}width={CardImageWidth}"
+            : url;
 
     [GeneratedRegex(@"(?<!\\),")]
     private static partial Regex UnescapedComma();

@@ -53,6 +53,10 @@ internal static class ShopifyColumns
             columns.Set($"option{index + 1}Name", option.Text("name"));
         }
 
+        // published_at is null for a product that is sold only through other channels than the online store.
+        columns.Set("hidden", product.Text("status") == "unlisted" || product.Text("seo_hidden.value") is "1" or "true"
+            || product.At("published_at").ValueKind == JsonValueKind.Null);
+
         var variants = product.Items("variants");
         var images = product.Items("images").ToLookup(image => image.Text("id"), image => image.Text("src"));
         columns.RowCount = variants.Length;

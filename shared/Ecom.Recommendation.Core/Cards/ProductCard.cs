@@ -42,7 +42,9 @@ internal sealed class ProductCard
         {
             Group = product.Group.Id,
             Options = options.Count > 0 ? options : null,
-            Price = master is { Price: { } amount, Currency: { } currency } ? new { amount, currency } : null,
+            Price = master is { Price: { } price, Currency: { } currency }
+                ? new { amount = master.DisplayPrice ?? price, currency }
+                : null,
             Url = GetSafeLink(master?.Url) ?? GetSafeLink(parent?.Url) ?? GetSafeLink(group?.Url),
             ImageUrl = GetSafeLink(master?.ImageUrl) ?? GetSafeLink(parent?.ImageUrl) ?? GetSafeLink(group?.ImageUrl),
             master?.Category,
@@ -135,6 +137,7 @@ internal sealed class ProductCard
         ? parent with
         {
             Price = parent.Price is > 0 ? parent.Price : offer.Price,
+            DisplayPrice = parent.Price is > 0 ? parent.DisplayPrice : offer.DisplayPrice,
             Currency = parent.Currency ?? offer.Currency,
             Url = parent.Url ?? offer.Url,
             ImageUrl = parent.ImageUrl ?? offer.ImageUrl,

@@ -33,7 +33,7 @@ internal sealed class CoPurchaseLists(Catalogue catalogue)
         return [.. partners.Where(partner => partner.Evidence.LogLikelihoodRatio >= min)];
     }
 
-    /// <summary>Counts the pairs of groups in baskets.</summary>
+    /// <summary>Counts the pairs of listed groups in baskets.</summary>
     public CoPurchase Count(IEnumerable<string[]> baskets, ListSettings settings, CancellationToken cancellation)
     {
         var ids = new IdIndex();
@@ -41,7 +41,8 @@ internal sealed class CoPurchaseLists(Catalogue catalogue)
         var count = 0;
         foreach (var products in baskets)
         {
-            foreach (var product in products.Select(catalogue.GetGroupId).Distinct())
+            foreach (var product in products.Select(catalogue.GetGroupId).Distinct()
+                .Where(id => catalogue.Find(id) is not { IsHidden: true }))
             {
                 rows.Add(count);
                 items.Add(ids.Add(product));

@@ -17,7 +17,7 @@ internal readonly ref struct CompactList
 
     // Incremented when the format stays the same but lists are computed differently. Old lists are served until
     // replaced.
-    private const int ContentVersion = 2;
+    private const int ContentVersion = 3;
     private const int HeaderLength = 12;
     private const int ReasonLength = 3;
     private const int ItemLength = 7;

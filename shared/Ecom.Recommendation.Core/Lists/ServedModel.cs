@@ -87,8 +87,19 @@ internal sealed class ModelWithIds
     }
 
     /// <summary>Returns the products most similar to the one at a position in <see cref="ProductIds"/>.</summary>
-    public IReadOnlyList<ModelItem> SimilarTo(int index, int count) =>
-        [.. _recommender.SimilarItems(index, count).Select(item => new ModelItem(item.Item, item.Score, -1))];
+    /// <remarks>An item has that product as its reason if its score comes mostly not from visitors' events.</remarks>
+    public IReadOnlyList<ModelItem> SimilarTo(int index, int count)
+    {
+        var similar = _recommender.SimilarItems(index, count).ToArray();
+        var byContent = _recommender switch
+        {
+            Blend blend => blend.GetContentScores(index, [.. similar.Select(item => item.Item)]),
+            ContentSimilarity or Popularity => Array.ConvertAll(similar, item => item.Score),
+            _ => new float[similar.Length],
+        };
+        return [.. similar.Select((item, at) =>
+            new ModelItem(item.Item, item.Score, byContent[at] >= item.Score / 2 ? index : -1))];
+    }
 
     private int[] GetIndexes(IReadOnlyCollection<string> products) =>
         [.. products.Where(_indexes.ContainsKey).Select(product => _indexes[product])];

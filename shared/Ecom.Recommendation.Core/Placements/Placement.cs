@@ -21,6 +21,12 @@ internal sealed record Placement
     /// </summary>
     public required IReadOnlyList<ListSource> Fallback { get; init; }
 
+    /// <summary>Whether the list stays short when its sources run out.</summary>
+    public bool AllowShort { get; init; }
+
+    /// <summary>Whether any product on sale may fill the places that its lists leave.</summary>
+    public bool UsesCatalogue => !AllowShort && !IsClosed;
+
     /// <summary>The number of products to return if the request does not specify one.</summary>
     public required int Count { get; init; }
 

@@ -4,7 +4,8 @@ namespace Ecom.Recommendation.Products;
 /// <param name="OuterIds">The ids above its own parent, nearest first.</param>
 /// <param name="From">Their latest start of availability, or null.</param>
 /// <param name="Until">Their earliest end of availability, or null.</param>
-internal sealed record Ancestry(string[] OuterIds, DateTimeOffset? From, DateTimeOffset? Until)
+/// <param name="AreListed">Whether shoppers can find all of them.</param>
+internal sealed record Ancestry(string[] OuterIds, DateTimeOffset? From, DateTimeOffset? Until, bool AreListed)
 {
     private const int MaxDepth = 8;
 
@@ -23,7 +24,8 @@ internal sealed record Ancestry(string[] OuterIds, DateTimeOffset? From, DateTim
         var ancestry = new Ancestry(
             [.. parents.Select(one => one.GroupId).OfType<string>()],
             parents.Max(one => one.AvailableFrom),
-            parents.Min(one => one.AvailableUntil));
-        return ancestry is ([], null, null) ? null : ancestry;
+            parents.Min(one => one.AvailableUntil),
+            parents.TrueForAll(one => one.Listed));
+        return ancestry is ([], null, null, true) ? null : ancestry;
     }
 }

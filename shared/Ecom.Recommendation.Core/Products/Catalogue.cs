@@ -37,6 +37,9 @@ internal sealed class Catalogue
     /// <summary>Increases when a product joins or leaves a group.</summary>
     public int GroupingVersion => _groupingVersion;
 
+    /// <summary>Increases when a product is hidden from shoppers, or listed again.</summary>
+    public int ListingVersion { get; private set; }
+
     /// <summary>Returns a product or a parent, or null if it is not in the catalogue, a model or a list.</summary>
     public Product? Find(string productId) => _products.GetValueOrDefault(productId);
 
@@ -47,7 +50,7 @@ internal sealed class Catalogue
     public string GetGroupId(string productId) => Find(productId)?.Group.Id ?? productId;
 
     /// <summary>Whether a product may be shown.</summary>
-    public bool CanBeSold(string productId) => Find(productId)?.Facts.CanBeSold ?? (_listed.Length == 0);
+    public bool CanBeShown(string productId) => Find(productId)?.Facts.CanBeShown ?? (_listed.Length == 0);
 
     /// <summary>Returns the product with the given ID, adding it if it is unknown.</summary>
     public Product Intern(string productId)
@@ -80,10 +83,12 @@ internal sealed class Catalogue
     public void Apply(IReadOnlyList<CatalogueProduct> masters)
     {
         var (changed, strings) = (new List<Product>(), new HashSet<string>(StringComparer.Ordinal));
+        var isRelisted = false;
         foreach (var master in masters)
         {
             var product = Intern(master.ProductId);
             Terms.Replace(product.IsListed ? product.Facts.Master : null, master);
+            isRelisted |= master.Listed != (product.Facts.Master?.Listed ?? true);
             product.Facts = ProductFacts.From(ShareStrings(master, product, strings));
             Currency = master.Currency ?? Currency;
             product.IsListed = true;
@@ -94,6 +99,7 @@ internal sealed class Catalogue
         _groups = SortedProducts.Update(
             _groups, affected, product => product.Group == product && product.Facts.Master is not null);
         SetListed(SortedProducts.Update(_listed, changed, _ => true));
+        ListingVersion += isRelisted ? 1 : 0;
         _groupingVersion += isRegrouped ? 1 : 0;
         Interlocked.Increment(ref _version);
     }

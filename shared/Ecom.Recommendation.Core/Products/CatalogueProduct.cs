@@ -49,6 +49,9 @@ internal sealed record CatalogueProduct
     /// <summary>List price in minor units of the shop's base currency; null if unknown.</summary>
     public long? Price { get; init; }
 
+    /// <summary>The price for a card, in the same unit; null if that is <see cref="Price"/>.</summary>
+    public long? DisplayPrice { get; init; }
+
     /// <summary>Currency of the price, ISO 4217.</summary>
     public string? Currency { get; init; }
 
@@ -59,6 +62,11 @@ internal sealed record CatalogueProduct
     public bool SoldOut { get; init; }
 
     public required bool Active { get; init; }
+
+    /// <summary>Whether shoppers can find it in the web shop.</summary>
+    public bool Listed { get; init; } = true;
+
+    public bool BackordersAllowed { get; init; }
 
     /// <summary>When the shop first had it as active, in UTC; null if never, and the epoch if unknown.</summary>
     public DateTime? AddedAt { get; init; }
@@ -75,8 +83,8 @@ internal sealed record CatalogueProduct
     /// <summary>The attributes and the options of a variant, as "name:value".</summary>
     public string[] Attributes { get; init; } = [];
 
-    /// <summary>Whether it can be shown, ignoring its availability dates.</summary>
-    public bool CanBeSold => Active && Stock is not 0 && !SoldOut;
+    /// <summary>Whether it can be ordered, ignoring its availability dates.</summary>
+    public bool CanBeSold => Active && (BackordersAllowed || (Stock is not 0 && !SoldOut));
 
     /// <summary>Returns what a message says about the product itself, without its stock and its times.</summary>
     public static CatalogueProduct From(ProductChanged product) => new()
@@ -94,6 +102,7 @@ internal sealed record CatalogueProduct
         Price = product.Price?.BaseAmount,
         Currency = product.Price?.BaseCurrency,
         Active = product.Active,
+        Listed = product.Listed,
         Attributes =
         [
             .. (product.Attributes?.AsEnumerable() ?? []).Concat(product.Options?.AsEnumerable() ?? [])

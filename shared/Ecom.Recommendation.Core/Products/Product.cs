@@ -84,7 +84,7 @@ internal sealed class Product(string id, int number)
         set => _facts = value;
     }
 
-    /// <summary>Returns whether the product, or any variant in its group, can be shown at the given time.</summary>
+    /// <summary>Returns whether the product, or any variant in its group, can be ordered at the given time.</summary>
     public bool IsAvailableAt(DateTimeOffset now)
     {
         var variants = Group.Variants;
@@ -113,6 +113,11 @@ internal sealed class Product(string id, int number)
         return Facts.IsPublishedAt(now);
     }
 
+    /// <summary>Whether shoppers can find no variant of its group.</summary>
+    public bool IsHidden => Group.Variants is { Length: > 0 } variants
+        ? Array.TrueForAll(variants, variant => variant.Facts.IsHidden)
+        : Facts.IsHidden;
+
     public void SetMembers(Product[] members, Product[] variants)
     {
         _memberHashes = members.Length == 0 ? [] : Array.ConvertAll(members, member => member.Hash);
@@ -133,6 +138,7 @@ internal sealed class ProductFacts
         Master = master;
         IsUnlisted = isUnlisted;
         CanBeSold = master?.CanBeSold ?? !isUnlisted;
+        IsHidden = master is { Listed: false } or { Ancestry.AreListed: false };
         FromTicks = Math.Max(master?.AvailableFrom?.UtcTicks ?? 0, master?.Ancestry?.From?.UtcTicks ?? 0);
         _until = Math.Min(
             master?.AvailableUntil?.UtcTicks ?? long.MaxValue, master?.Ancestry?.Until?.UtcTicks ?? long.MaxValue);
@@ -147,19 +153,29 @@ internal sealed class ProductFacts
     /// <summary>Whether the shop has a catalogue and this product is not in it.</summary>
     public bool IsUnlisted { get; }
 
-    /// <summary>Whether it may be shown. In a shop without a catalogue, every product may.</summary>
+    /// <summary>Whether it can be ordered. In a shop without a catalogue, every product can.</summary>
     public bool CanBeSold { get; }
+
+    /// <summary>Whether the catalogue has it, but shoppers cannot find it in the web shop.</summary>
+    public bool IsHidden { get; }
+
+    /// <summary>Whether it may be recommended, ignoring its availability dates.</summary>
+    public bool CanBeShown => CanBeSold && !IsHidden;
 
     /// <summary>The start of its own and its parents' availability in UTC, or 0.</summary>
     public long FromTicks { get; }
 
-    /// <summary>Returns whether it is active and released, even if it is sold out.</summary>
-    public bool IsPublishedAt(DateTimeOffset now) => (Master?.Active ?? !IsUnlisted) && now.UtcTicks >= FromTicks;
+    /// <summary>Returns whether it is active, listed and released, even if it is sold out.</summary>
+    public bool IsPublishedAt(DateTimeOffset now) =>
+        (Master?.Active ?? !IsUnlisted) && !IsHidden && now.UtcTicks >= FromTicks;
 
     /// <summary>
-    /// Returns whether the product can be shown at the given time, considering its availability dates.
+    /// Returns whether the product can be ordered at the given time, considering its availability dates.
     /// </summary>
     public bool CanBeSoldAt(DateTimeOffset now) => CanBeSold && now.UtcTicks >= FromTicks && now.UtcTicks < _until;
+
+    /// <summary>Returns whether the product may be recommended at the given time.</summary>
+    public bool CanBeShownAt(DateTimeOffset now) => !IsHidden && CanBeSoldAt(now);
 
     /// <summary>The <see cref="OptionCode"/> of each option and attribute of a variant.</summary>
     public int[] OptionCodes => field ??=

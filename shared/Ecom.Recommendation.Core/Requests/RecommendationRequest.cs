@@ -51,6 +51,9 @@ internal sealed record RecommendationRequest
     /// </summary>
     public IReadOnlyList<string> Seeds { get => field ?? Anchors; init; }
 
+    /// <summary>The products that a rule's condition on the page is tested with.</summary>
+    public IReadOnlyList<string> Page => Anchors.Count > 0 ? Anchors : Seeds;
+
     public required int Count { get; init; }
 
     /// <summary>The filter, or null to accept all products.</summary>

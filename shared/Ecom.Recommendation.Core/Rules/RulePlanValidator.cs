@@ -40,33 +40,42 @@ internal static class RulePlanValidator
         errors.CheckRange("pin", plan.Pin, 1, 200);
         errors.CheckRange("boost", plan.Boost, 0.01, 100);
         errors.CheckRange("promote", plan.Promote, 0.01, 1);
-        plan.ValidateCondition(errors);
-        return errors;
-    }
-
-    private static void ValidateCondition(this RulePlan plan, Dictionary<string, string[]> errors)
-    {
-        ValidateValues(errors, "when.products", plan.When.Products);
-        ValidateValues(errors, "when.brands", plan.When.Brands);
-        ValidateValues(errors, "when.categories", plan.When.Categories);
-        if (plan.When.PriceFrom > plan.When.PriceTo)
-        {
-            errors["when.priceFrom"] = ["Must not be above when.priceTo."];
-        }
-
-        if (plan.When.StockFrom > plan.When.StockTo)
-        {
-            errors["when.stockFrom"] = ["Must not be above when.stockTo."];
-        }
-
+        ValidateCondition(errors, "when", plan.When);
         if (plan.When.Visitor is not (null or "known" or "anonymous"))
         {
             errors["when.visitor"] = ["One of: known, anonymous."];
         }
 
-        if (plan.When.IsEmpty)
+        if (plan.When.Page is { Page: null, Visitor: null } page)
         {
-            errors["when"] = ["Provide a condition: products, brands, categories, price or stock."];
+            ValidateCondition(errors, "when.page", page);
+        }
+        else if (plan.When.Page is not null)
+        {
+            errors["when.page"] = ["It describes a product, so it cannot have page or visitor."];
+        }
+
+        return errors;
+    }
+
+    private static void ValidateCondition(Dictionary<string, string[]> errors, string path, RuleCondition condition)
+    {
+        ValidateValues(errors, $"{path}.products", condition.Products);
+        ValidateValues(errors, $"{path}.brands", condition.Brands);
+        ValidateValues(errors, $"{path}.categories", condition.Categories);
+        if (condition.PriceFrom > condition.PriceTo)
+        {
+            errors[$"{path}.priceFrom"] = [$"Must not be above {path}.priceTo."];
+        }
+
+        if (condition.StockFrom > condition.StockTo)
+        {
+            errors[$"{path}.stockFrom"] = [$"Must not be above {path}.stockTo."];
+        }
+
+        if (condition.IsEmpty)
+        {
+            errors[path] = ["Provide a condition: products, brands, categories, price or stock."];
         }
     }
 

@@ -19,8 +19,13 @@ internal sealed partial class RuleSet
     /// <summary>Returns whether the same rules match all variants. It is cached until one of them changes.</summary>
     public bool TreatsAlike(Product group)
     {
+        if (_root != this)
+        {
+            return _root.TreatsAlike(group);
+        }
+
         var (all, variants) = (_compared, group.Variants);
-        if (IsEmpty || variants.Length < 2)
+        if (_rules.Length == 0 || variants.Length < 2)
         {
             return true;
         }
@@ -49,7 +54,7 @@ internal sealed partial class RuleSet
         for (var left = GetMatches(product, facts); left != 0; left &= left - 1)
         {
             var number = BitOperations.TrailingZeroCount(left);
-            switch (_rules[number].AppliesTo(isKnown, now) ? _rules[number].Plan : null)
+            switch (Applies(number, isKnown, now) ? _rules[number].Plan : null)
             {
                 case { Exclude: true }:
                     return Excluded;

@@ -1,7 +1,5 @@
-using System.Collections.Frozen;
 using System.Numerics;
 using Ecom.Recommendation.Products;
-using Ecom.Shops.Cleaning;
 
 namespace Ecom.Recommendation.Rules;
 
@@ -20,6 +18,12 @@ internal sealed partial class RuleSet
     private readonly CompiledRule[] _rules;
     private readonly (int Number, CompiledRule Rule)[] _injecting;
     private readonly Lock _cacheLock = new();
+
+    // The set whose caches all its copies for a page share.
+    private readonly RuleSet _root;
+
+    // The rules that are for other pages, as a bit mask.
+    private readonly ulong _elsewhere;
     private volatile Matched?[] _matched = [];
 
     private RuleSet(CompiledRule[] rules)
@@ -27,7 +31,16 @@ internal sealed partial class RuleSet
         _rules = rules;
         _injecting = [.. rules.Index().Where(one => one.Item.InjectsProducts && one.Item.Products.Count > 0)];
         SelectsProducts = rules.Any(rule => rule.SelectsProducts);
+        _root = this;
+        foreach (var (number, rule) in rules.Index())
+        {
+            _elsewhere |= rule.Page is null ? 0 : 1ul << number;
+        }
     }
+
+    private RuleSet(RuleSet root, ulong elsewhere) =>
+        (_root, _rules, _injecting, SelectsProducts, _elsewhere) =
+            (root, root._rules, root._injecting, root.SelectsProducts, elsewhere);
 
     public static RuleSet None { get; } = new([]);
 
@@ -57,10 +70,41 @@ internal sealed partial class RuleSet
         return compiled.Length == 0 ? None : new RuleSet(compiled);
     }
 
-    public bool IsEmpty => _rules.Length == 0;
+    /// <summary>Whether no rule is for this page.</summary>
+    public bool IsEmpty => _rules.Length == BitOperations.PopCount(_elsewhere);
 
     /// <summary>Whether the products that the rules add depend on the catalogue at the time of compilation.</summary>
     public bool SelectsProducts { get; }
+
+    /// <summary>Returns the set with the rules for the given products of a page or cart switched on.</summary>
+    public RuleSet ForPage(IReadOnlyList<string> page, Catalogue catalogue)
+    {
+        var elsewhere = _root._elsewhere;
+        for (var left = elsewhere; left != 0; left &= left - 1)
+        {
+            var number = BitOperations.TrailingZeroCount(left);
+            elsewhere &= FindOnPage(number, page, catalogue) is null ? ulong.MaxValue : ~(1ul << number);
+        }
+
+        return elsewhere == _elsewhere ? this : new RuleSet(_root, elsewhere);
+    }
+
+    /// <summary>Returns the product of the page for which a rule pins or promotes a candidate, or null.</summary>
+    /// <param name="matches">The rules that match the candidate, as a bit mask.</param>
+    public Product? FindAccessoryOwner(
+        ulong matches, IReadOnlyList<string> page, Catalogue catalogue, bool isKnown, DateTimeOffset now)
+    {
+        for (var left = matches & _root._elsewhere; left != 0; left &= left - 1)
+        {
+            var number = BitOperations.TrailingZeroCount(left);
+            if (_rules[number].InjectsProducts && Applies(number, isKnown, now))
+            {
+                return FindOnPage(number, page, catalogue);
+            }
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Returns the products that rules pin or promote. They become candidates even if no list contains them.
@@ -75,7 +119,7 @@ internal sealed partial class RuleSet
         var left = MaxRules;
         foreach (var (number, rule) in _injecting)
         {
-            if (!rule.AppliesTo(isKnown, now) || (rule.SelectsProducts && (satisfied & (1ul << number)) != 0))
+            if (!Applies(number, isKnown, now) || (rule.SelectsProducts && (satisfied & (1ul << number)) != 0))
             {
                 continue;
             }
@@ -112,7 +156,7 @@ internal sealed partial class RuleSet
         var matches = 0ul;
         for (var rule = 0; rule < _rules.Length; rule++)
         {
-            matches |= _rules[rule].Matches(candidate) ? 1ul << rule : 0;
+            matches |= _rules[rule].When.Matches(candidate) ? 1ul << rule : 0;
         }
 
         return matches;
@@ -123,6 +167,11 @@ internal sealed partial class RuleSet
     /// </summary>
     public ulong GetMatches(Product product, ProductFacts facts)
     {
+        if (_root != this)
+        {
+            return _root.GetMatches(product, facts);
+        }
+
         var all = _matched;
         if (product.Number < all.Length && all[product.Number] is { } known && known.Facts == facts)
         {
@@ -200,7 +249,7 @@ internal sealed partial class RuleSet
     /// <summary>Returns the number and effect of each rule that applies to a product, highest priority first.</summary>
     public IEnumerable<AppliedRule> Explain(RuleCandidate candidate, bool isKnown, DateTimeOffset now) =>
         _rules
-            .Where(rule => rule.AppliesTo(isKnown, now) && rule.Matches(candidate))
+            .Where((rule, number) => Applies(number, isKnown, now) && rule.When.Matches(candidate))
             .Select(rule => new AppliedRule
             {
                 Rule = rule.Number,
@@ -224,12 +273,28 @@ internal sealed partial class RuleSet
         }
     }
 
+    private bool Applies(int number, bool isKnown, DateTimeOffset now) =>
+        (_elsewhere & (1ul << number)) == 0 && _rules[number].AppliesTo(isKnown, now);
+
+    private Product? FindOnPage(int number, IReadOnlyList<string> page, Catalogue catalogue)
+    {
+        for (var at = 0; at < page.Count; at++)
+        {
+            if (catalogue.Find(page[at]) is { } product && _rules[number].Page!.MatchesPage(product))
+            {
+                return product;
+            }
+        }
+
+        return null;
+    }
+
     private (ulong Active, ulong Pinning) GetActive(bool isKnown, DateTimeOffset now)
     {
         var (active, pinning) = (0ul, 0ul);
         for (var rule = 0; rule < _rules.Length; rule++)
         {
-            active |= _rules[rule].AppliesTo(isKnown, now) ? 1ul << rule : 0;
+            active |= Applies(rule, isKnown, now) ? 1ul << rule : 0;
             pinning |= _rules[rule].Plan.Pin is not null ? 1ul << rule : 0;
         }
 
@@ -337,14 +402,9 @@ internal sealed partial class RuleSet
 
     private sealed class CompiledRule(Rule rule)
     {
-        private readonly RuleCondition _when = rule.Plan.When with
-        {
-            Categories = [.. rule.Plan.When.Categories.Select(one => CategoryPath.CleanFilter(one))],
-        };
+        public ProductCondition When { get; } = new(rule.Plan.When);
 
-        private readonly FrozenSet<string>? _products = ToSet(rule.Plan.When.Products, StringComparer.Ordinal);
-        private readonly FrozenSet<string>? _brands = ToSet(rule.Plan.When.Brands, StringComparer.OrdinalIgnoreCase);
-        private readonly bool _anyCategory = rule.Plan.When.Categories.Count == 0;
+        public ProductCondition? Page { get; } = rule.Plan.When.Page is { } page ? new(page) : null;
 
         public long Number => rule.Number;
 
@@ -361,8 +421,8 @@ internal sealed partial class RuleSet
         /// <summary>Selects the most popular matching products.</summary>
         public void Find(IEnumerable<Product> products, int max) => Products =
         [
-            .. products.Where(product => product.Facts is { CanBeSold: true, Master: { } master }
-                    && Matches(new RuleCandidate(product.Id, master)))
+            .. products.Where(product => product.Facts is { CanBeShown: true, Master: { } master }
+                    && When.Matches(new RuleCandidate(product.Id, master)))
                 .OrderBy(product => product.Rank).ThenBy(product => product.Id, StringComparer.Ordinal)
                 .Select(product => product.Group.Id).Distinct().Take(max),
         ];
@@ -370,25 +430,6 @@ internal sealed partial class RuleSet
         public bool AppliesTo(bool isKnown, DateTimeOffset now) =>
             rule.Plan.ExpiresAt > now
             && (rule.Plan.When.Visitor is null || (rule.Plan.When.Visitor == "known") == isKnown);
-
-        public bool Matches(in RuleCandidate candidate)
-        {
-            var master = candidate.Master;
-            var isListed = _products is null || _products.Contains(candidate.ProductId)
-                || (master?.GroupId is { } group && _products.Contains(group))
-                || (master?.Ancestry is { } ancestry && _products.Overlaps(ancestry.OuterIds));
-            return isListed
-                && (_brands is null || (master?.Brand is { } brand && _brands.Contains(brand)))
-                && (_anyCategory || master?.IsInAny(_when.Categories) is true)
-                && IsWithin(master?.Price, _when.PriceFrom, _when.PriceTo)
-                && IsWithin(master?.Stock, _when.StockFrom, _when.StockTo);
-        }
-
-        private static FrozenSet<string>? ToSet(IReadOnlyList<string> values, StringComparer comparer) =>
-            values.Count == 0 ? null : values.ToFrozenSet(comparer);
-
-        private static bool IsWithin(long? value, long? from, long? to) =>
-            (from is null || value >= from) && (to is null || value <= to);
     }
 }
 

@@ -34,6 +34,7 @@ internal readonly ref partial struct CandidateRetrieval
     /// <summary>Returns whether this very product can be shown and, if not, why.</summary>
     public Eligibility Evaluate(Product product, ProductFacts facts, ProductFilter? filter) =>
         !facts.CanBeSoldAt(Now) ? Eligibility.NotSold
+        : facts.IsHidden ? Eligibility.Unlisted
         : EvaluateGroup(product.Group) is var verdict && verdict is Eligibility.Fits or Eligibility.Seen
             && filter?.Matches(facts) is false ? Eligibility.Filtered
         : verdict;

@@ -266,7 +266,8 @@ internal readonly ref partial struct CandidateRetrieval
     {
         for (var at = 0; at < list.Count; at++)
         {
-            AddSimilar(_model!.Products[list.ProductAt(at)], list.ScoreAt(at), seed, first, filter, isFromModel: true);
+            var (product, isFromEvents) = (_model!.Products[list.ProductAt(at)], list.ReasonAt(at) < 0);
+            AddSimilar(product, list.ScoreAt(at), seed, first, filter, isFromModel: true, isFromEvents);
         }
     }
 
@@ -274,12 +275,12 @@ internal readonly ref partial struct CandidateRetrieval
     {
         foreach (ref readonly var item in list)
         {
-            AddSimilar(item.Product, item.Score, seed, first, filter, isFromModel: false);
+            AddSimilar(item.Product, item.Score, seed, first, filter, isFromModel: false, isFromEvents: false);
         }
     }
 
     private void AddSimilar(
-        Product product, float score, Product seed, int first, ProductFilter? filter, bool isFromModel)
+        Product product, float score, Product seed, int first, ProductFilter? filter, bool isFromModel, bool isFromEvents)
     {
         var place = _candidates.IndexOf(product);
         if (place >= first)
@@ -288,7 +289,7 @@ internal readonly ref partial struct CandidateRetrieval
             known.Score += score;
             if (score > known.Strongest)
             {
-                (known.Strongest, known.Because) = (score, seed);
+                (known.Strongest, known.Because, known.IsFromEvents) = (score, seed, isFromEvents);
             }
         }
         else if (!_candidates.IsKnown(product) && _request.Reserved?.Contains(product.Group) is not true
@@ -296,7 +297,7 @@ internal readonly ref partial struct CandidateRetrieval
         {
             ref var item = ref _candidates.Items[place];
             item.Source = ListSource.Similar;
-            item.IsFromModel = isFromModel;
+            (item.IsFromModel, item.IsFromEvents) = (isFromModel, isFromEvents);
             (item.Score, item.Strongest, item.Because) = (score, score, seed);
         }
     }
@@ -306,7 +307,8 @@ internal readonly ref partial struct CandidateRetrieval
         var scale = list.Length == 0 ? 0 : list[0].Score;
         for (var at = 0; at < list.Length && _candidates.Count < enough; at++)
         {
-            if (!_candidates.IsKnown(list[at].Product) && TryAdd(list[at].Product, filter, out var place))
+            if ((list[at].Score > 0 || !_request.Placement.AllowShort)
+                && !_candidates.IsKnown(list[at].Product) && TryAdd(list[at].Product, filter, out var place))
             {
                 ref var item = ref _candidates.Items[place];
                 item.Score = list[at].Score;

@@ -41,6 +41,9 @@ internal struct Candidate
     /// <summary>Whether the served model chose it.</summary>
     public bool IsFromModel;
 
+    /// <summary>Whether visitors' events link a similar product with <see cref="Because"/>.</summary>
+    public bool IsFromEvents;
+
     /// <summary>Whether it is one of the few most popular products.</summary>
     public bool IsPopular;
 

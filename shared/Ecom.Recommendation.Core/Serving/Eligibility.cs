@@ -18,6 +18,9 @@ internal enum Eligibility
     /// <summary>It is sold out or not currently on sale.</summary>
     NotSold,
 
+    /// <summary>Shoppers cannot find it in the web shop.</summary>
+    Unlisted,
+
     /// <summary>The customer bought it.</summary>
     Bought,
 

@@ -82,7 +82,7 @@ internal sealed class FilterMatches(Catalogue catalogue)
         {
             var facts = product.Facts;
             nextRelease = facts.FromTicks > now.UtcTicks ? Math.Min(nextRelease, facts.FromTicks) : nextRelease;
-            return facts.CanBeSoldAt(now) && filter.Matches(facts);
+            return facts.CanBeShownAt(now) && filter.Matches(facts);
         }
     }
 

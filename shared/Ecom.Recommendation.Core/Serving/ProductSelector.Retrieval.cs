@@ -57,7 +57,7 @@ internal sealed partial class ProductSelector
         ProductFilter? filter)
     {
         retrieval.FromLists(popular, Math.Max(MinCandidates, request.Count * CandidatesPerItem), filter);
-        if (candidates.Count < pool && !request.Placement.IsClosed)
+        if (candidates.Count < pool && request.Placement.UsesCatalogue)
         {
             retrieval.FromCatalogue(
                 filter is null ? catalogue.Groups : Matches.Get(filter, retrieval.Now), pool, filter);
@@ -83,7 +83,7 @@ internal sealed partial class ProductSelector
     private double DrawFromCatalogue(
         RecommendationRequest request, CandidateRetrieval retrieval, Candidates candidates, ref SeededRandom random)
     {
-        var products = request.Placement.IsClosed ? [] : catalogue.Groups;
+        var products = request.Placement.UsesCatalogue ? catalogue.Groups : [];
         for (var draw = 0; draw < Selection.Explored && products.Length > 0; draw++)
         {
             var product = products[(int)(random.Next() * products.Length)];

@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Cards;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Lists.Content;
@@ -75,6 +76,12 @@ internal sealed partial class ProductSelector(
     // Each group is a seed once, under the ID by which the model knows it.
     public RecommendationRequest WithGroups(RecommendationRequest request, ServedModel? model)
     {
+        // An add-on in the cart says nothing about what goes with the rest.
+        if (request.Seeds.Count > 1 && catalogue.ListingVersion > 0)
+        {
+            request = request with { Seeds = [.. request.Seeds.Where(id => catalogue.Find(id)?.IsHidden != true)] };
+        }
+
         if (request.Seeds.Count == 0 || catalogue.GroupingVersion == 0)
         {
             return request;
@@ -139,6 +146,13 @@ internal sealed partial class ProductSelector(
         var placed = request.Rules.Arrange(matches, isKnown, now, places, pinned[..places.Length]);
         for (var at = 0; at < placed; at++)
         {
+            ref var item = ref candidates.Items[all[places[at]]];
+            var owner = request.Rules.FindAccessoryOwner(matches[places[at]], request.Page, catalogue, isKnown, now);
+            if (owner is not null && item.Source != ListSource.BoughtTogether)
+            {
+                (item.Reason, item.Because) = (ReasonKind.GoesWith, owner);
+            }
+
             places[at] = all[places[at]];
         }
 

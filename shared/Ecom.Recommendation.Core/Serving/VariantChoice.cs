@@ -109,5 +109,5 @@ internal readonly struct VariantChoice(RuleSet rules, bool isKnown, DateTimeOffs
         return score;
     }
 
-    private bool Fits(ProductFacts facts) => facts.CanBeSoldAt(now) && (filter is null || filter.Matches(facts));
+    private bool Fits(ProductFacts facts) => facts.CanBeShownAt(now) && (filter is null || filter.Matches(facts));
 }

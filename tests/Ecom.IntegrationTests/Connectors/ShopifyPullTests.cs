@@ -45,6 +45,27 @@ public sealed class ShopifyPullTests(ConnectorFixture fixture) : ConnectorTest<S
     }
 
     [Fact]
+    public async Task A_product_that_the_online_store_does_not_show_is_for_sale_but_not_listed()
+    {
+        var shown = ShopifyProduct(Id);
+        shown["variants"]![0]!.With("inventory_policy", "continue");
+        Mock.Put("products", shown);
+        Mock.Put("products", ShopifyProduct(Id + 10).With("status", "unlisted"));
+        Mock.Put("products", ShopifyProduct(Id + 20).With("published_at", null));
+        Mock.Put("products", ShopifyProduct(Id + 30).With("seo_hidden", new JsonObject { ["value"] = "1" }));
+
+        await Connector.PullAsync();
+
+        for (var at = 0; at < 4; at++)
+        {
+            var product = await ReadAsync($"/v1/products/s{Id + (10 * at)}");
+            Assert.Equal(
+                at == 0 ? "true true true" : "true false false",
+                $"{product["active"]} {product["listed"]} {product["backordersAllowed"]}");
+        }
+    }
+
+    [Fact]
     public async Task A_loaded_history_requests_the_first_models()
     {
         await PausedJob.BeginAsync(Fixture.Service, "first-training");

@@ -97,6 +97,42 @@ public sealed class WooCommerceConnectorTests(ConnectorFixture fixture) : Connec
     }
 
     [Fact]
+    public async Task A_product_has_what_its_page_shows_and_is_hidden_with_its_parent()
+    {
+        var path = $"/v1/products/{Id + 1}";
+        var parent = WooParent(Id).With("categories", JsonNode.Parse("""[{"id": 2, "name": "Coats"}]"""))
+            .With("images", JsonNode.Parse("""
+                [{"src": "https://shop.example/coat.jpg", "thumbnail": "https://shop.example/coat-300x300.jpg"}]
+                """));
+        Mock.Put("products/categories", new JsonObject { ["id"] = 1, ["name"] = "Men &amp; boys", ["parent"] = 0 });
+        Mock.Put("products/categories", new JsonObject { ["id"] = 2, ["name"] = "Coats", ["parent"] = 1 });
+        Mock.Put("products", parent);
+        Mock.Put($"products/{Id}/variations", WooVariation(Id).With("price", "59").With("backorders_allowed", true));
+        Mock.Put("store", JsonNode.Parse("""{"prices": {"price": "7021", "currency_minor_unit": 2}}""")!
+            .With("id", Id + 1));
+
+        await Connector.PullAsync();
+
+        Assert.Equal("5900 7021 true true", await DescribeAsync());
+        var product = await ReadAsync(path);
+        Assert.Equal(["Men & boys / Coats", "Coats"], product["categories"]!.AsArray().GetValues<string>());
+        Assert.Equal("https://shop.example/coat-300x300.jpg", (string?)product["imageUrl"]);
+
+        await Connector.SendAsync("product.updated", WooParent(Id, day: 3).With("post_password", "secret"));
+        Assert.Equal("5900 7021 true false", await DescribeAsync());
+        await Connector.SendAsync("product.updated", WooParent(Id, day: 4).With("catalog_visibility", "visible"));
+        await Connector.SendAsync(
+            "product.updated", WooVariation(Id).With("parent_id", Id).With("date_modified_gmt", Day(5)));
+        Assert.Equal("1000 1190 true true", await DescribeAsync());
+
+        async Task<string> DescribeAsync()
+        {
+            var one = await ReadAsync(path);
+            return $"{one["price"]} {one["displayPrice"]} {one["backordersAllowed"]} {one["listed"]}";
+        }
+    }
+
+    [Fact]
     public async Task A_web_page_in_place_of_the_api_is_explained()
     {
         Mock.Intercept = _ => Results.Content("<title>Coming soon</title>", "text/html");

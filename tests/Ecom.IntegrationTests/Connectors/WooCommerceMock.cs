@@ -30,6 +30,11 @@ public sealed class WooCommerceMock : VendorMock
     protected override IResult Respond(HttpContext http, string body)
     {
         var query = http.Request.Query;
+        if (http.Request.Path == "/wp-json/wc/store/v1/products" && List("store") is [_, ..] shown)
+        {
+            return Results.Json(shown.Where(one => $"{query["include"]}".Split(',').Contains($"{one["id"]}")));
+        }
+
         if (!http.Request.Path.StartsWithSegments("/wp-json/wc/v3", out var path))
         {
             return Results.NotFound(new { code = "rest_no_route" });

@@ -38,6 +38,24 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
     }
 
     [Fact]
+    public async Task A_merchandiser_sees_why_a_product_is_not_listed_and_overrules_it()
+    {
+        var id = $"{Placement}-hidden";
+        await Shop.WithKey("importer")
+            .PutAsync("ingestion", $"/v1/products/{id}", new { name = id, stock = 0, listed = false });
+        await using var tab = await Shop.OpenAsync(Roles.Merchandiser, $"/products?show=unlisted&search={id}");
+        await Expect(tab.Row(id)).ToContainTextAsync("Your shop hides it");
+        await tab.CheckLayoutAsync("unlisted-products");
+
+        await tab.Button("List", tab.Row(id)).ClickAsync();
+        await tab.SeeAsync("No products found");
+
+        await using var product = await Shop.OpenAsync(Roles.Merchandiser, $"/products/{id}");
+        await product.Button("Follow the shop again").ClickAsync();
+        await product.SeeAsync("This is not listed, so it is never recommended. Your shop hides it.");
+    }
+
+    [Fact]
     public async Task A_merchandiser_sees_the_effect_of_a_pin_before_saving_it()
     {
         await using var tab = await Shop.OpenAsync(
@@ -132,6 +150,13 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.Button("Retire").ClickAsync();
         await tab.SubmitAsync();
         await tab.SeeAsync("No rules apply here");
+
+        await tab.Button("Add accessories").ClickAsync();
+        await tab.PickProductAsync("p-0001", tab.Dialog.GetByLabel("Add a product").First);
+        await tab.FillAsync("Page: categories", "Kitchen", tab.Dialog);
+        await tab.CheckLayoutAsync("accessories");
+        await tab.SubmitAsync();
+        await Expect(tab.Row("Show first")).ToContainTextAsync("Category: Kitchen");
 
         await tab.Button("Delete").ClickAsync();
         await tab.FillAsync("Reason", "Not used", tab.Dialog);

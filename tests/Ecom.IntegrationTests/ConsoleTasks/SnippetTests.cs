@@ -125,6 +125,41 @@ public sealed partial class SnippetTests(DemoShop shop) : IAsyncLifetime
         await AssertReceivedAsync(id, [.. first, "PageViewed /home 1", "ProductRemoved 22 2"]);
     }
 
+    [Theory]
+    [InlineData("shopify", "startTheme(settings, '/cart.js')", "/products/coat", "/search?type=product&q=Old%20hat")]
+    [InlineData(
+        "woocommerce",
+        "start(settings, { cartUrl: '/shop/wp-json/wc/store/v1/cart' })",
+        "/shop/?post_type=product&s=Coat",
+        "/shop/?post_type=product&s=Old%20hat%20-%20L")]
+    public async Task A_product_without_an_address_gets_a_link_that_its_shop_system_understands(
+        string platform, string start, params string[] expected)
+    {
+        _pages["home"] = $$"""
+            <div data-ecom-placement="home"></div>
+            <script src="{{Events}}/ecom-{{platform}}.js"></script>
+            <script>
+              const settings = { events: location.origin, recommendations: location.origin, key: "k", patience: 6e4 };
+              Ecom.{{start}};
+            </script>
+            """;
+        await _visitor.RouteAsync("**/v1/recommendations?*", route => route.FulfillAsync(new()
+        {
+            Body = """
+                {"recommendationId": "r", "items": [
+                  {"productId": "COAT-M", "name": "Coat - M", "group": "coat", "groupName": "Coat", "reason": {}},
+                  {"productId": "HAT-L", "name": "Old hat - L", "group": "HAT-L", "reason": {}}]}
+                """,
+        }));
+
+        await _visitor.GotoAsync("/home");
+
+        foreach (var (at, link) in expected.Index())
+        {
+            Assert.Equal(link, await _visitor.Locator("a.ecom-card").Nth(at).GetAttributeAsync("href"));
+        }
+    }
+
     [Fact]
     public async Task Any_site_imports_the_library_from_ingestion()
     {

@@ -30,7 +30,8 @@ public sealed class MatchedProductTests(Backends backends) : EventConditionFixtu
             Acts(
                 Act("b-ann", ProductAdded, Ago(100), "mug-s") with { Quantity = 2 },
                 Act("ann", ProductAdded, Ago(99), "tea"), Act("ann", ProductRemoved, Ago(98), "tea"),
-                Act("ann", ProductAdded, Ago(97), "draft"), Act("ann", CheckoutStarted, Ago(90)),
+                Act("ann", ProductAdded, Ago(97), "draft"), Act("ann", ProductAdded, Ago(96), "cover"),
+                Act("ann", CheckoutStarted, Ago(90)),
                 Act("bob", CheckoutStarted, Ago(200)) with { ProductIds = ["mug-l"] },
                 Act("bob", CheckoutStarted, Ago(90)) with { ProductIds = ["tea"] },
                 Act("bob", ProductViewed, Ago(300), "mug-l"), Act("bob", ProductViewed, Ago(290), "mug-s"),
@@ -113,6 +114,7 @@ public sealed class MatchedProductTests(Backends backends) : EventConditionFixtu
         Listed("tea", 3, "Tea"), Listed("mug", 5, "Mugs") with { Url = "https://shop.example/mug" },
         Listed("mug-s", 5, "Mugs") with { Group = "mug", Name = "=Mug" },
         Listed("mug-l", 8, "Mugs") with { Group = "mug" }, Listed("draft", 1) with { Active = false },
+        Listed("cover", 2) with { Listed = false },
         Consenting("ann", "b-ann"), Consenting("bob"), Consenting("cy"), Consenting("dee"));
 
     private OrderPlaced Buy(string customer, string product, int daysAgo, int units = 1)

@@ -101,6 +101,24 @@ public sealed class RuleListTests(Backends backends) : ProfilingFixture(backends
     }
 
     [Fact]
+    public async Task A_product_leaves_the_rules_as_soon_as_it_is_unlisted()
+    {
+        await DescribeAsync("coat", "Coats");
+        await PublishAsync(Listed("cover", 1, "Extras"));
+        await OrderAsync("ann", 1, ["coat", "cover"], ["coat", "cover"], ["hat"]);
+        await SettleAsync();
+        await MineAsync();
+        Assert.NotEmpty(await ReadAsync("/v1/baskets/complete?products=coat"));
+
+        await PublishAsync(Listed("cover", 1, "Extras") with { Version = 2, Listed = false });
+        await SettleAsync();
+
+        Assert.Empty(await ReadAsync("/v1/baskets/complete?products=coat"));
+        await MineAsync();
+        Assert.Empty(await ReadAsync("/v1/rules?between=categories"));
+    }
+
+    [Fact]
     public async Task Variants_share_one_rule_whose_condition_finds_the_buyers_who_lack_the_second_product()
     {
         const string Jeans = "jeans \"slim\"";

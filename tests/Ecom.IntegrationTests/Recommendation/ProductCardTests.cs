@@ -132,8 +132,8 @@ public sealed class ProductCardTests : IAsyncLifetime
         Assert.Equal("relaxed: cap hat shirt-m tie", await ListAsync("category=Tops"));
         Assert.Equal("relaxed: cap hat shirt-m tie", await ListAsync("placement=own&category=Tops"));
         Assert.Equal("short: cap hat", await ListAsync("filter=brand != \"Acme\""));
-        Assert.True(await Resolve<CatalogueStore>().LacksDetailsAsync(default));
-        await Resolve<CatalogueStore>().FillDetailsAsync(_shirt with { GroupName = "Filled" }, default);
+        Assert.NotNull(await Resolve<CatalogueStore>().FindIncompleteAsync(default));
+        await Resolve<CatalogueStore>().FillAsync(_shirt with { GroupName = "Filled" }, default);
         await _host.SettleAsync();
         Assert.Equal("Filled", (string?)(await GetAsync("filter=price == 4000"))["items"]![0]!["groupName"]);
     }

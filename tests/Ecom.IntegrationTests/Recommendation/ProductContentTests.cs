@@ -70,17 +70,18 @@ public sealed class ProductContentTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_substitute_keeps_the_code_and_the_shops_text_of_goes_with()
+    public async Task A_substitute_has_the_code_goes_with_and_a_product_that_only_shares_the_brand_does_not()
     {
-        await SendProductsAsync(Product("a", "Acme", "Phones"), Product("b", "Acme", "Phones"), Product("c", "Acme"));
+        await SendProductsAsync(
+            Product("a", "Acme", "Phones"), Product("b", "Acme", "Phones"), Product("c", "Acme", "Tea"));
         await _host.PlaceAsync("own", JsonNode.Parse("""
             {"sources": ["similar", "popular"],
              "reasonTexts": {"de": {"goes_with": "Dazu"}, "sv": {"goes_with": "Passar", "similar_to": "Liknar"}}}
             """)!);
 
-        Assert.Equal(["goes_with|true|Similar to Product a", "goes_with||Goes with Product a"], await GetAsync("en"));
-        Assert.Equal(["goes_with|true|Dazu", "goes_with||Dazu"], await GetAsync("de"));
-        Assert.Equal(["goes_with|true|Liknar", "goes_with||Passar"], await GetAsync("sv"));
+        Assert.Equal(["goes_with|true|Similar to Product a", "catalogue||From our range"], await GetAsync("en"));
+        Assert.Equal("goes_with|true|Dazu", (await GetAsync("de")).First());
+        Assert.Equal("goes_with|true|Liknar", (await GetAsync("sv")).First());
 
         async Task<IEnumerable<string>> GetAsync(string language) => (await _host.Read.GetFromJsonAsync<JsonNode>(
                 $"/v1/recommendations?placement=own&productId=a&language={language}"))!["items"]!.AsArray()
@@ -121,12 +122,12 @@ public sealed class ProductContentTests : IAsyncLifetime
             {ReadMigration("067_first_days")}
             """);
         var store = Resolve<CatalogueStore>();
-        Assert.True(await store.LacksDetailsAsync(default));
+        var began = Assert.NotNull(await store.FindIncompleteAsync(default));
 
-        await store.FillDetailsAsync(lamp, default);
-        await store.CompleteDetailsAsync(default);
+        await store.FillAsync(lamp, default);
+        await store.CompleteFillAsync(began, default);
 
-        Assert.False(await store.LacksDetailsAsync(default));
+        Assert.Null(await store.FindIncompleteAsync(default));
         Assert.Equal(2, (await store.ReadAsync(["lamp"], default))[0].DescriptionTerms?.Length);
         await using var replica = await _host.StartReplicaAsync();
         await Eventually.BeTrueAsync(() =>

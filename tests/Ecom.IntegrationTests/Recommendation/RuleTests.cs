@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Contracts.Customers;
 using Ecom.Testing;
@@ -52,6 +53,33 @@ public sealed class RuleTests
 
         clock.Now = _now.AddDays(2);
         Assert.Contains("a", (await shop.QueryAsync("placement=home&count=3")).Products);
+    }
+
+    [Fact]
+    public async Task Accessories_lead_only_on_the_pages_of_their_product_even_in_a_list_that_may_stay_short()
+    {
+        await using var shop = await StartAsync(new SetClock(_now));
+        await shop.SendCatalogueAsync(RecommendationHost.Product("brewer-red") with { Group = "brewer" });
+        await shop.PlaceAsync("extras", JsonNode.Parse("""
+            {"sources": ["bought-together", "popular"], "fallback": ["catalogue"], "allowShort": true}
+            """)!);
+        Assert.Empty((await shop.QueryAsync("placement=extras&productId=brewer")).Items);
+        await shop.QueryAsync("placement=product&productId=brewer&count=2");
+        await shop.QueryAsync("placement=product&productId=a&count=2");
+        await shop.SettleAsync();
+
+        var rule = await DraftAsync(shop, JsonNode.Parse("""
+            {"title": "Filters", "owner": "mia", "expiresAt": "2030-01-01T00:00:00Z", "promote": 1,
+             "when": {"products": ["c", "d"], "page": {"products": ["brewer-red"]}}}
+            """)!);
+        Assert.Equal(1, (await SimulateAsync(shop, rule)).GetProperty("changed").GetInt32());
+        await shop.Ops.PostAsync($"/v1/rules/{rule}/activate", null);
+
+        var page = await shop.QueryAsync("placement=extras&productId=brewer", list => list.Products is ["c", "d"]);
+        Assert.All(page.Items, item => Assert.Equal("Goes with Product brewer-red", item.Reason.Text));
+        Assert.Equal(["c", "d"], (await shop.QueryAsync("placement=cart&cart=a,brewer-red")).Products[..2]);
+        Assert.Empty((await shop.QueryAsync("placement=extras&productId=a")).Items);
+        Assert.Equal(["a", "b"], (await shop.QueryAsync("placement=home&count=2")).Products);
     }
 
     [Fact]

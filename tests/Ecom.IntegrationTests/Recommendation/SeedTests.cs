@@ -58,7 +58,7 @@ public sealed class SeedTests
             "placement=product&productId=tree&count=4", found => found.Items[0].Reason.Code == "goes_with");
 
         Assert.Equal(["post", "ball", "lamp"], response.Products[..3]);
-        Assert.Equal(["tree", "tree", "tree", null], response.Items.Select(item => item.Reason.ProductId));
+        Assert.Equal(["tree", "tree", null, null], response.Items.Select(item => item.Reason.ProductId));
         var why = await host.Ops.GetStringAsync(
             "/v1/recommendations/explain?placement=product&cart=tree&productId=ball");
         Assert.Contains("\"text\":\"Similar to Product tree\"", why, StringComparison.Ordinal);

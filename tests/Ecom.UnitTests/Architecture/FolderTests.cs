@@ -29,8 +29,8 @@ public sealed class FolderTests
         ["Ingestion"] =
         [
             "Cleaning", "Envelopes", "Vocabulary", "Lookups", "RawLog", "Products", "Customers", "Orders", "Undo",
-            "DataHealth", "Events", "Formats", "Imports", "Connectors", "Privacy", "Retention", "Operations",
-            "Restores", "Scripts",
+            "Listing", "DataHealth", "Events", "Formats", "Imports", "Connectors", "Privacy", "Retention",
+            "Operations", "Restores", "Scripts",
         ],
         ["Forecasting"] =
         [

@@ -33,6 +33,16 @@ public sealed class ListBuilderTests
     }
 
     [Fact]
+    public void A_product_that_is_similar_only_by_its_attributes_is_marked()
+    {
+        // Items 0 and 2 share an attribute.
+        var content = ContentSimilarity.Fit(SampleShops.From(3, [0], [1], [0], [2]), SampleShops.Ids(4));
+        var blend = new ModelWithIds(new Blend([_recommender, content], [1, 0.5f], recency: 1));
+
+        Assert.Equal([(1, -1), (2, 0)], blend.SimilarTo(0, 2).Select(item => (item.Product, item.Because)));
+    }
+
+    [Fact]
     public void Weights_can_be_set() =>
         Assert.Equal("1 3", Format(new CompactList(Build(
             new() { Weights = new() { Seen = 4, Bought = 2 } }, (0, "Seen"), (2, "Bought")))));

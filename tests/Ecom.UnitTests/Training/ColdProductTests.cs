@@ -32,6 +32,26 @@ public sealed class ColdProductTests
         Assert.DoesNotContain("gone-0", model.ItemIds);
     }
 
+    [Fact]
+    public async Task A_model_learns_nothing_about_products_that_are_not_listed()
+    {
+        CatalogueProduct[] catalogue =
+        [
+            .. Enumerable.Range(0, 60).Select(product => Product($"p{product}", 0) with
+            {
+                Listed = product is not (0 or 1),
+                GroupId = product switch { 1 or 2 => "partly", 3 => "hidden", _ => null },
+            }),
+            Product("hidden", 0) with { Listed = false },
+        ];
+        var source = StubDataSource.With(PlantedTastes.ToBody(PlantedTastes.Lines()));
+
+        var (_, artefact) = await InProcessTraining.RunAsync("popularity", source, new { }, catalogue: catalogue);
+
+        var ids = RecommenderFormat.Read(new MemoryStream(artefact)).ItemIds;
+        Assert.Equal(["p4", "partly"], ids.Intersect(["p0", "p3", "p4", "hidden", "partly"]));
+    }
+
     [Theory]
     [InlineData("brand", true)]
     [InlineData("category", true)]

@@ -21,9 +21,11 @@ internal sealed class CatalogueMapping(
     private const int MaxVariants = 100;
 
     private readonly InventoryMapping _inventory = new(objects, delivery, cancellation);
+    private readonly CategoryTree _categories = new(objects, cancellation);
 
     public static bool Handles(ItemKind? kind) => kind is ItemKind.Shop or ItemKind.Product or ItemKind.DeletedProduct
-        or ItemKind.Location or ItemKind.InventoryItem or ItemKind.InventoryLevel or ItemKind.DeletedInventoryLevel;
+        or ItemKind.Category or ItemKind.Location or ItemKind.InventoryItem or ItemKind.InventoryLevel
+        or ItemKind.DeletedInventoryLevel;
 
     public async Task MapAsync(ItemKind kind)
     {
@@ -35,6 +37,12 @@ internal sealed class CatalogueMapping(
         }
 
         var id = json.Integer("inventory_item_id") ?? json.Integer("id") ?? throw new JsonException("It has no id.");
+        if (kind == ItemKind.Category)
+        {
+            _categories.Add(id, json);
+            return;
+        }
+
         if (kind is not (ItemKind.Product or ItemKind.DeletedProduct))
         {
             await _inventory.MapAsync(kind, id);
@@ -51,7 +59,12 @@ internal sealed class CatalogueMapping(
         }
 
         var product = kind == ItemKind.Product
-            ? stored with { Json = json, UpdatedAt = at }
+            ? stored with
+            {
+                Json = await _categories.AddPathsAsync(json),
+                UpdatedAt = at,
+                DisplayFactor = FindDisplayFactor(json) ?? stored.DisplayFactor,
+            }
             : stored with { DeletedAt = at };
         await PublishAsync(id, product);
         if (IsCutOff(json))
@@ -90,6 +103,11 @@ internal sealed class CatalogueMapping(
 
         return ids;
     }
+
+    // A larger difference is not tax, but another currency or unit.
+    private static decimal? FindDisplayFactor(JsonElement product) =>
+        product.Number("price") is > 0 and var price && product.Number("display_price") is { } shown
+            && shown > price / 2 && shown / 2 < price ? shown / price : null;
 
     private static bool IsCutOff(JsonElement product) =>
         product.Items("variants").Length == MaxVariants && !product.IsTrue("has_all_variants");
@@ -141,10 +159,16 @@ internal sealed class CatalogueMapping(
             string[] aliases = vendor == Vendor.Shopify ? [ProductIndex.GetVariantAlias(variant), code] : [code];
             var own = aliases.Where(alias => productId != alias && productId != $"{alias}-{variant}");
             updates[productId]["aliases"] = JsonSerializer.SerializeToNode(own);
+            if (product.DisplayFactor is { } factor)
+            {
+                updates[productId]["display_price"] = factor == 1 ? null : factor * json.Number("price");
+            }
+
             delivery.UpdateProduct(productId, product.UpdatedAt, updates[productId]);
             if (changedAt is { } at)
             {
-                delivery.UpdateProduct(productId, at, new() { ["active"] = isForSale });
+                var listed = updates[productId]["listed"]?.DeepClone();
+                delivery.UpdateProduct(productId, at, new() { ["active"] = isForSale, ["listed"] = listed });
             }
         }
 
@@ -192,6 +216,9 @@ internal sealed class CatalogueMapping(
     {
         /// <summary>The product ids by variant; null if an earlier release stored the product.</summary>
         public Dictionary<string, string>? Variants { get; init; }
+
+        /// <summary>The shown price divided by the entered one. Only pulls have it, so webhooks reuse it.</summary>
+        public decimal? DisplayFactor { get; init; }
 
         // A product that has changed since its deletion was restored.
         public DateTimeOffset? GetDeletion() => DeletedAt >= UpdatedAt ? DeletedAt : null;

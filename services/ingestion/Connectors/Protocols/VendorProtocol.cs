@@ -92,6 +92,7 @@ internal enum ItemKind
     Shop,
     Product,
     DeletedProduct,
+    Category,
     Location,
     InventoryItem,
     InventoryLevel,

@@ -12,6 +12,7 @@ namespace Ecom.Ingestion.Connectors.Protocols;
 internal sealed class WooCommerceProtocol : VendorProtocol
 {
     private const string Api = "wp-json/wc/v3";
+    private const string StoreApi = "wp-json/wc/store/v1";
 
     private const string TotalFields =
         "id,number,status,date_created_gmt,currency,total,refunds,gift_cards,pw_gift_cards_redeemed";
@@ -41,6 +42,7 @@ internal sealed class WooCommerceProtocol : VendorProtocol
         ["product", "deleted"] => ItemKind.DeletedProduct,
         ["customers"] or ["customer", "created" or "updated"] => ItemKind.Customer,
         ["customer", "deleted"] => ItemKind.DeletedCustomer,
+        ["categories"] => ItemKind.Category,
         ["currency"] => ItemKind.Shop,
         _ => null,
     };
@@ -49,6 +51,7 @@ internal sealed class WooCommerceProtocol : VendorProtocol
     public override IReadOnlyList<PageRequest> Plan(PullRange range) =>
     [
         new("currency", $"{Api}/data/currencies/current"),
+        .. range.IsFull ? [List("products/categories", "&_fields=id,name,parent")] : Array.Empty<PageRequest>(),
         List("products", ChangedSince(range.CatalogueSince)),
         List("products", $"&status=trash{ChangedSince(range.CatalogueSince)}"),
         .. range.IsFull ? [List("customers", "&role=all")] : Array.Empty<PageRequest>(),
@@ -90,6 +93,11 @@ internal sealed class WooCommerceProtocol : VendorProtocol
             return new PulledPage([], more) { Totals = [.. items.Select(ToTotal)] };
         }
 
+        if (GetKind(request.List) == ItemKind.Product && items.Length > 0)
+        {
+            items = await AddDisplayPricesAsync(api, items, isVariations: request.ParentId is not null);
+        }
+
         var hasRefunds = items.ToLookup(item => item.Items("refunds") is not []);
         var variations = items.Where(item => item.Items("variations").Length > 0)
             .Select(item => item.Integer("id"))
@@ -97,6 +105,34 @@ internal sealed class WooCommerceProtocol : VendorProtocol
         return new PulledPage(
             [.. hasRefunds[false].Select(item => new VendorItem(request.List, WithParent(item, request.ParentId)))],
             [.. variations, .. hasRefunds[true].Select(order => PlanOrder($"{order.Integer("id")}")), .. more]);
+    }
+
+    // Prices may be entered without tax and shown with it. Only the Store API, which a shop can switch off, says so.
+    private static async Task<JsonElement[]> AddDisplayPricesAsync(
+        VendorApi api, JsonElement[] items, bool isVariations)
+    {
+        JsonElement[] shown = [];
+        try
+        {
+            var ids = string.Join(',', items.Select(item => item.Integer("id")));
+            var path = $"{StoreApi}/products?per_page=100&include={ids}{(isVariations ? "&type=variation" : "")}";
+            var body = (await api.SendAsync(path)).Body;
+            shown = body.ValueKind == JsonValueKind.Array ? RequireList(body) : [];
+        }
+        catch (VendorException error) when (error.Response.Status is not (429 or > 500))
+        {
+            // The products keep the difference that an earlier pull has found.
+        }
+
+        return Array.ConvertAll(items, item =>
+        {
+            var prices = Array.Find(shown, one => one.Integer("id") == item.Integer("id")).At("prices");
+            var product = JsonSerializer.SerializeToNode(item) as JsonObject ?? throw new JsonException();
+            product["display_price"] = prices.Integer("currency_minor_unit") is >= 0 and <= 8 and var digits
+                ? prices.Number("price") / (decimal)Math.Pow(10, digits)
+                : null;
+            return JsonSerializer.SerializeToElement(product);
+        });
     }
 
     // An order lists only the amounts of its refunds. Their own records have the dates and items.

@@ -1,6 +1,7 @@
 using Ecom.Ingestion.Connectors.Comparisons;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Imports;
+using Ecom.Ingestion.Listing;
 using Ecom.Storage.Jobs;
 using Microsoft.Extensions.Options;
 
@@ -14,6 +15,7 @@ internal sealed partial class PullJob(
     VendorClient client,
     ComparisonSteps comparison,
     FirstTrainingStore training,
+    ListingStore listing,
     IOptions<IngestionOptions> options,
     TimeProvider clock,
     Leases leases,
@@ -34,6 +36,7 @@ internal sealed partial class PullJob(
             if (connector.Pull.NeedsTraining
                 && (await connectors.ReadActivityAsync(connector.Id, cancellation)).Pending == 0)
             {
+                await listing.InferAsync(cancellation);
                 await training.RequestAsync(cancellation);
                 await connectors.SavePullAsync(connector, connector.Pull with { NeedsTraining = false }, cancellation);
                 Wake();

@@ -82,6 +82,7 @@ internal static class ShopifyObjects
         {
             variant["inventory_item_id"] = GetId(json.Text("inventoryItem.id"));
             variant["inventory_management"] = json.IsTrue("inventoryItem.tracked") ? "shopify" : null;
+            variant["requires_shipping"] = Convert(json.At("inventoryItem.requiresShipping"));
             foreach (var (index, option) in json.Items("selectedOptions").Index())
             {
                 variant[$"option{index + 1}"] = option.Text("value");
@@ -158,7 +159,7 @@ internal static class ShopifyObjects
         JsonValueKind.String when name == "id" && $"{json}".StartsWith(GlobalId, StringComparison.Ordinal) =>
             GetId($"{json}"),
         JsonValueKind.String when name is "status" or "financial_status" or "fulfillment_status" or "state" or "reason"
-            or "action_type" or "line_type" or "restock_type" => $"{json}".ToLowerInvariant(),
+            or "action_type" or "line_type" or "restock_type" or "inventory_policy" => $"{json}".ToLowerInvariant(),
         JsonValueKind.Undefined or JsonValueKind.Null => null,
         _ => JsonValue.Create(json),
     };

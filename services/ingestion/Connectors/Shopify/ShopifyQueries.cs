@@ -69,11 +69,12 @@ internal static class ShopifyQueries
     private const string Product = """
         id handle title vendor productType status updatedAt bodyHtml: descriptionHtml category { fullName }
         options { name } featuredMedia { preview { image { src: url } } }
+        publishedAt seoHidden: metafield(namespace: "seo", key: "hidden") { value }
         """;
 
     private const string Variant = """
-        id sku title price updatedAt inventoryQuantity selectedOptions { value } image { src: url }
-        inventoryItem { id tracked updatedAt unitCost { amount } }
+        id sku title price updatedAt inventoryQuantity inventoryPolicy selectedOptions { value } image { src: url }
+        inventoryItem { id tracked requiresShipping updatedAt unitCost { amount } }
         """;
 
     private const string Sale = $$"""

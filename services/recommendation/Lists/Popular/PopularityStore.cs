@@ -61,7 +61,7 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
             union
             (select coalesce(group_id, product_id), 0
              from products
-             where active and coalesce(group_id, product_id) not in (select product_id from wanted)
+             where active and listed and coalesce(group_id, product_id) not in (select product_id from wanted)
              order by product_id
              limit @count - (select count(*) from best))
             order by score desc, product_id

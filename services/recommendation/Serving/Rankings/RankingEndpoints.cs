@@ -32,7 +32,7 @@ internal static class RankingEndpoints
             .AllowPages();
 
     private static async Task<IResult> RankProducts(
-        Recommendations recommendations,
+        Ranker ranker,
         RequestValidator validator,
         CurrentSettings current,
         HttpContext http,
@@ -80,6 +80,6 @@ internal static class RankingEndpoints
         }
 
         var parts = ignored.Select(part => CleanText.Truncate(part, CleanText.MaxIdLength)).Concat(request.Ignored);
-        return await recommendations.RankAsync(request with { Ignored = [.. parts], Filter = null }, ranking);
+        return await ranker.RankAsync(request with { Ignored = [.. parts], Filter = null }, ranking);
     }
 }

@@ -51,7 +51,8 @@ internal sealed class ContentLists(Catalogue catalogue, ListSettings settings)
         var builtAt = model?.Generation.CreatedAt.UtcDateTime;
         (Product Group, DateTime At)[] available =
         [
-            .. groups.Where(group => group.IsAvailableAt(now)).Select(group => (group, arrivals.GetArrivedAt(group))),
+            .. groups.Where(group => group.IsAvailableAt(now) && !group.IsHidden)
+                .Select(group => (group, arrivals.GetArrivedAt(group))),
         ];
         (_entries, _isInModel) = (entries, isInModel);
         _available = Index(_available, available.OrderBy(one => (one.Group.Rank, one.At)));

@@ -67,7 +67,10 @@ export function startTheme(settings: Settings, cartUpdateUrl: string): Shop {
     }
   });
   if (settings.recommendations) {
-    showWidgets(shop);
+    // A product file gives each variant its product's handle as group. An order file has only names.
+    showWidgets(shop, ({ group, productId, name }) => group && group !== productId
+      ? `/products/${encodeURIComponent(group)}`
+      : `/search?type=product&q=${encodeURIComponent(name?.split(" - ")[0] ?? productId)}`);
   }
 
   return shop;

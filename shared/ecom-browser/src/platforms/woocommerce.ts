@@ -46,7 +46,10 @@ export function start(settings: Settings, page: Page): Shop {
     }
   });
   if (settings.recommendations) {
-    showWidgets(shop);
+    // A product file has no addresses. A search with a single result opens that product's page.
+    const home = page.cartUrl.split(/wp-json\/|\?rest_route=/)[0];
+    showWidgets(shop, ({ groupName, name, productId }) =>
+      `${home}?post_type=product&s=${encodeURIComponent(groupName ?? name ?? productId)}`);
   }
 
   return shop;

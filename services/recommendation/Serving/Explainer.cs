@@ -1,39 +1,36 @@
 using System.Text.Json;
 using Ecom.Recommendation.Lists;
+using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Rules;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;
 
-/// <content>
+/// <summary>
 /// Traces one product through the serving stages, without randomness, metrics, stored state or published messages.
-/// </content>
-internal sealed partial class Recommendations
+/// </summary>
+internal sealed class Explainer(
+    RequestResolver resolver,
+    CurrentModel current,
+    Catalogue catalogue,
+    PopularLists popular,
+    CoPurchaseLists coPurchases,
+    ContentLists content,
+    ProductSelector selector,
+    TimeProvider clock)
 {
-    /// <summary>Explains how each stage treats a product.</summary>
     /// <returns>Null if neither the catalogue nor the model knows the product.</returns>
-    public async Task<Explanation?> ExplainAsync(RecommendationRequest request, string productId)
-    {
-        if (catalogue.Find(productId) is not { } product)
-        {
-            return null;
-        }
+    public async Task<Explanation?> ExplainAsync(RecommendationRequest request, string productId) =>
+        catalogue.Find(productId) is { } product ? Explain(await resolver.ResolveAsync(request), product) : null;
 
-        request = await WithCurrentIdAsync(request);
-        var visitor = objections.UnlessObjecting(Visitor.From(request.CustomerId, request.AnonymousId));
-        (request, var model) = ChooseModel(request, visitor);
-        request = selector.WithGroups(request, model);
-        var values = await lists.ReadAsync(model, visitor, GetSeeds(model, request));
-        return Explain(await WithCartAsync(request, model, values), product, model, visitor, values);
-    }
-
-    private Explanation Explain(
-        RecommendationRequest request, Product product, ServedModel? model, string? visitor, VisitorValues values)
+    private Explanation Explain(ResolvedRequest resolved, Product product)
     {
+        var (request, visitor, model, values) = resolved;
         var candidates = Candidates.Begin(catalogue.Count);
         var now = clock.GetUtcNow();
         var retrieval = selector.CreateRetrieval(request, model, values, candidates, now);
@@ -166,7 +163,7 @@ internal sealed partial class Recommendations
             }
         }
 
-        if (!request.Placement.IsClosed && Array.IndexOf(catalogue.Groups, product) is var at and >= 0)
+        if (request.Placement.UsesCatalogue && Array.IndexOf(catalogue.Groups, product) is var at and >= 0)
         {
             found.Add(SourceLists.Create(
                 product,
@@ -194,8 +191,10 @@ internal sealed partial class Recommendations
         {
             if (model!.Products[list.ProductAt(at)].Group == product)
             {
+                var isFromEvents = list.ReasonAt(at) < 0;
                 because ??= list.ReasonAt(at) is var reason and >= 0 ? model.Products[reason] : null;
-                found.Add(SourceLists.Create(product, source, at, list.Count, list.ScoreAt(at), because, state));
+                found.Add(SourceLists.Create(
+                    product, source, at, list.Count, list.ScoreAt(at), because, state, isFromEvents: isFromEvents));
                 return;
             }
         }

@@ -1,74 +1,17 @@
 using System.Diagnostics;
 using Ecom.Contracts.Recommendations;
-using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Responses;
+using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Serving;
 
-// Describes a response for the caller, and records it for the metrics.
-internal sealed partial class Recommendations
+/// <summary>Records a served response for the metrics and for rotation.</summary>
+internal sealed class ResponseRecorder(RecentlyShown recently, ResponsePublisher served)
 {
-    private ResponseHead CreateHead(
-        RecommendationRequest request,
-        ServedModel? model,
-        VisitorValues values,
-        int matching,
-        ReadOnlySpan<Candidate> candidates,
-        ReadOnlySpan<int> places) => new()
-        {
-            Placement = request.Placement.Utf8Name,
-            Arm = request.Arm,
-            IsInControlGroup = request.IsInControlGroup,
-            Personalised = IsPersonal(candidates, places),
-            Model = model,
-            ModelAgeSeconds = model?.Generation.SwitchedAt is { } at
-                ? Math.Max(0, (clock.GetUtcNow() - at).TotalSeconds)
-                : 0,
-            DegradedBecause = values.IsUnavailable ? "redis_away"u8
-                : model is null ? "no_model"u8
-                : current.IsLost ? "lists_lost"u8
-                : default,
-            Filtered = request.Filter is null ? default
-                : matching >= request.Count ? "kept"u8
-                : !request.Strict ? "relaxed"u8
-                : matching > 0 ? "short"u8
-                : "empty"u8,
-            Matching = Math.Min(matching, request.Count),
-            Cursor = request.Cursor,
-            Unavailable = FindUnavailable(request.Anchors),
-            Format = request.Format,
-            FilterError = request.Filter?.Error,
-            Ignored = request.Ignored,
-        };
-
-    private static ResponseId CreateId(
-        RecommendationRequest request,
-        ServedModel? model,
-        ReadOnlySpan<Candidate> candidates,
-        ReadOnlySpan<int> places,
-        DateTimeOffset now)
-    {
-        var isFromModel = false;
-        foreach (var place in places)
-        {
-            isFromModel |= candidates[place].IsFromModel;
-        }
-
-        return new ResponseId
-        {
-            Placement = request.Placement.Name,
-            ModelVersion = isFromModel ? model?.Generation.ModelVersion ?? 0 : 0,
-            Experiment = request.Arm?.ExperimentNumber ?? 0,
-            Arm = request.Arm?.Index ?? 0,
-            Unit = request is { Arm: null, Rollout: null } ? 0 : request.Unit.GetValueOrDefault(),
-            ServedAt = now,
-        };
-    }
-
-    private void Record(
+    public void Record(
         RecommendationRequest request,
         string? visitor,
         ResponseId id,
@@ -78,6 +21,11 @@ internal sealed partial class Recommendations
         ReadOnlySpan<int> sampled,
         long started)
     {
+        if (request.IsPreview)
+        {
+            return;
+        }
+
         Telemetry.Items.Add(request.Placement, candidates, places);
         if (visitor is not null && request.Placement.Rotation > 0)
         {
@@ -109,6 +57,7 @@ internal sealed partial class Recommendations
             Elapsed = Stopwatch.GetElapsedTime(started),
             Candidates = sampled.IsEmpty ? null : GetIds(candidates, sampled),
             Sources = GetSources(candidates, sampled),
+            Page = request.Page,
         });
     }
 
@@ -132,20 +81,6 @@ internal sealed partial class Recommendations
         }
 
         return sources;
-    }
-
-    private static bool IsPersonal(ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places)
-    {
-        foreach (var place in places)
-        {
-            if (candidates[place].Source
-                is ListSource.Personal or ListSource.Session or ListSource.RecentlyViewed or ListSource.BuyAgain)
-            {
-                return true;
-            }
-        }
-
-        return false;
     }
 
     private static Product[] GetProducts(ReadOnlySpan<Candidate> candidates, ReadOnlySpan<int> places)
