@@ -71,6 +71,14 @@ public sealed class StripeConnectorTests(ConnectorFixture fixture) : ConnectorTe
     }
 
     [Fact]
+    public async Task A_thin_event_fails_with_the_advice_to_choose_snapshots()
+    {
+        await Connector.SendAsync("v1.charge.succeeded", Charge(Id));
+
+        Assert.Matches("^failed .*Snapshot", Assert.Single(await ReadOutcomesAsync()));
+    }
+
+    [Fact]
     public async Task Pulls_load_payments_oldest_first_and_then_find_missed_events()
     {
         var charges = Enumerable.Range(0, 7).Select(i => Charge(Id + i)).ToList();

@@ -205,7 +205,8 @@ internal sealed class DeliveryStore(
         var (kind, json) = (protocol.GetKind(item.Topic), item.Json);
         var body = json.ValueKind == JsonValueKind.Object ? json.GetRawText() : null;
         var key = personal.Hash(PersonalKind.Seal, $"delivery {item.Topic} {body}");
-        var (state, detail) = item.IsTest ? (States.Skipped, "This is a test, so it does not count.")
+        var (state, detail) = protocol.FindFormatError(item.Topic) is { } error ? (States.Failed, error)
+            : item.IsTest ? (States.Skipped, "This is a test, so it does not count.")
             : kind is null ? (States.Skipped, $"This topic is not used. You can remove it in {protocol.Vendor}.")
             : body is null ? (States.Failed, "The body is not a JSON object. Set the webhook's format to JSON.")
             : (States.Pending, null);

@@ -67,6 +67,12 @@ internal sealed class StripeProtocol : VendorProtocol
     public override ItemKind? GetKind(string topic) =>
         _events.TryGetValue(topic, out var kind) || _lists.TryGetValue(topic, out kind) ? kind : null;
 
+    // A thin event, such as v1.charge.succeeded, only names its object.
+    public override string? FindFormatError(string topic) =>
+        topic.StartsWith("v1.", StringComparison.Ordinal) && _events.ContainsKey(topic[3..])
+            ? "This is a thin event. In Stripe, create the event destination with the payload style Snapshot."
+            : null;
+
     // The lists can only be filtered by the time of creation, so changes are found through events.
     public override IReadOnlyList<PageRequest> Plan(PullRange range)
     {

@@ -42,6 +42,9 @@ internal abstract class VendorProtocol
     /// <summary>Returns what a webhook topic or a pulled list contains, or null if it is not used.</summary>
     public abstract ItemKind? GetKind(string topic);
 
+    /// <summary>Returns how to correct a webhook whose topic shows that it has the wrong format, or null.</summary>
+    public virtual string? FindFormatError(string topic) => null;
+
     /// <summary>Returns the first page of each list that a pull reads.</summary>
     public abstract IReadOnlyList<PageRequest> Plan(PullRange range);
 
