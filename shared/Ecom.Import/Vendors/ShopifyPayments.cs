@@ -67,7 +67,8 @@ internal static class ShopifyPayments
     private static string GetStatus(JsonElement dispute) => (dispute.Text("type"), dispute.Text("status")) switch
     {
         (_, "lost" or "accepted") => "lost",
-        ("inquiry", "won") or (_, "charge_refunded" or "prevented") => "closed",
+        (_, "charge_refunded" or "prevented") => "refunded",
+        ("inquiry", "won") => "closed",
         (_, "won") => "won",
         ("inquiry", _) => "inquiry",
         _ => "open",

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Ecom.Import.Vendors;
 
-/// <summary>Computes the amounts of Stripe's objects, which its API gives in minor units.</summary>
+/// <summary>Computes columns of Stripe's objects, such as the amounts that its API gives in minor units.</summary>
 public static class StripeColumns
 {
     // This differs from ISO 4217 for ISK, UGX and MGA: https://docs.stripe.com/currencies.
@@ -18,5 +18,8 @@ public static class StripeColumns
     {
         columns.Set("amount", item.Number("amount") / GetUnit(item));
         columns.Set("refunded", item.Number("amount_refunded") / GetUnit(item));
+
+        // A blocked dispute has the status "prevented" too, but the shop keeps its money.
+        columns.Set("blocked", item.Text("payment_method_details.card.case_type") == "block" ? "closed" : null);
     }
 }

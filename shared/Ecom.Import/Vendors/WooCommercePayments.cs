@@ -36,7 +36,7 @@ public static class WooCommercePayments
         yield return new OrderPayment(id, json.Time("date_paid_gmt") ?? order.PlacedAt, order.Paid, isPaid)
         {
             Ip = json.Text("customer_ip_address"),
-            OtherIds = isPaid ? [GetTransactionId(json)] : [],
+            OtherIds = [isPaid ? GetTransactionId(json) : GetDatabaseId(json, order)],
             Texts =
             [
                 ("billing_address", OrderPayment.JoinAddress(json.At("billing"), address)),
@@ -63,6 +63,10 @@ public static class WooCommercePayments
     private static bool IsOffline(JsonElement order) => order.Text("payment_method") is { } method
         ? method is "cod" or "bacs" or "cheque" or "other"
         : order.Text("created_via") == "admin";
+
+    // A decline shares no id with its charge, whose metadata may have this id instead of the order's number.
+    private static string? GetDatabaseId(JsonElement json, ShopOrder order) =>
+        json.Text("id") is { } id && id != order.Id ? $"order-id:{id}" : null;
 
     // Staff can type anything here, and a placeholder would join the payments of different orders.
     private static string? GetTransactionId(JsonElement order) =>

@@ -19,8 +19,10 @@ public static partial class DisputeTerms
         "open" or "needs_response" or "under_review" => "open",
         "won" => "won",
         "lost" or "accepted" => "lost",
-        "closed" or "warning_closed" or "prevented" or "charge_refunded" => "closed",
-        "refunded" => "refunded",
+        "closed" or "warning_closed" => "closed",
+
+        // A dispute is prevented by paying the cardholder back, as Visa's Rapid Dispute Resolution does.
+        "refunded" or "charge_refunded" or "prevented" => "refunded",
         _ => null,
     };
 

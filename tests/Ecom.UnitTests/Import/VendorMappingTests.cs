@@ -323,7 +323,7 @@ public sealed class VendorMappingTests : IDisposable
     [InlineData(Shopify, """{"transactions":[{"kind":"sale","status":"pending"}]}""", "")]
     [InlineData(WooCommerce, "{}", "woocommerce-W7 W7 48 True [ch_1]")]
     [InlineData(WooCommerce, """{"transaction_id":"not known"}""", "woocommerce-W7 W7 48 True -")]
-    [InlineData(WooCommerce, """{"status":"failed"}""", "woocommerce-W7-failed W7 48 False -")]
+    [InlineData(WooCommerce, """{"status":"failed"}""", "woocommerce-W7-failed W7 48 False [order-id:7]")]
     [InlineData(WooCommerce, """{"status":"failed","date_paid":"2026-03-15"}""", "woocommerce-W7 W7 48 True [ch_1]")]
     [InlineData(WooCommerce, """{"status":"on-hold","meta_data":[{"key":"_stripe_charge_captured","value":"no"}]}""",
         "woocommerce-W7 W7 48 True [ch_1]")]
@@ -377,6 +377,9 @@ public sealed class VendorMappingTests : IDisposable
 
     [Theory]
     [InlineData(Dispute, """{"status":"won","reason":"general"}""", "x_1 won - general")]
+    [InlineData(Dispute, """{"status":"prevented"}""", "x_1 prevented - -")]
+    [InlineData(Dispute, """{"status":"prevented","payment_method_details":{"card":{"case_type":"block"}}}""",
+        "x_1 closed - -")]
     [InlineData(FraudWarning, """{"object":"radar.early_fraud_warning","fraud_type":"misc"}""",
         "x_1 warning fraud misc")]
     [InlineData(Refund, """{"status":"succeeded","reason":"fraudulent"}""", "x_1 refunded - fraudulent")]

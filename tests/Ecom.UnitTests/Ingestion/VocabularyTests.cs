@@ -256,6 +256,8 @@ public sealed class VocabularyTests
     [InlineData("10.4 Other Fraud", "warning_closed", "fraud closed")]
     [InlineData("4837", "ACCEPTED", "fraud lost")]
     [InlineData("misc", "warning", "fraud warning")]
+    [InlineData("fraudulent", "prevented", "fraud refunded")]
+    [InlineData("fraudulent", "charge_refunded", "fraud refunded")]
     [InlineData("general", "won", "other won")]
     [InlineData("bank_cannot_process", "warning_needs_response", "other inquiry")]
     [InlineData("Non-fraud: 13.1", null, "other open")]
