@@ -187,6 +187,7 @@ internal static class Composition
         services.AddSingleton<VerificationReader>();
         services.AddSingleton<DecisionListReader>().AddSingleton<AssessedPaymentReader>();
         services.AddSingleton<ResultReader>().AddSingleton<StoppedPurchaseReader>().AddSingleton<RingRankingReader>();
+        services.AddSingleton<ChargebackReader>();
         services.AddSingleton<ExplanationReader>().AddSingleton<PaymentEventReader>();
         services.AddSingleton<FeatureWriter>();
         services.AddSingleton<RecentChangeStore>();

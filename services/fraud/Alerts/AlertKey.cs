@@ -80,7 +80,7 @@ internal static class AlertKey
     /// <summary>Returns the kind of entity that a reason is about, or null if its code names none.</summary>
     public static string? FindKind(FraudReason reason, IReadOnlyDictionary<string, EntityKind> entities) =>
         FindConfigured(reason.Code, entities)
-        ?? reason.Code.Replace(ModelReasons.Prefix, "", StringComparison.Ordinal).Split('_') switch
+        ?? reason.Code.Split('_') switch
         {
             ["card", "bin" or "range", ..] => "bin",
             ["address", "check", ..] or ["email", "domain", ..] => null,

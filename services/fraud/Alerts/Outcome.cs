@@ -8,7 +8,7 @@ internal static class Outcome
     public const string FalsePositive = "false_positive";
     public const string Inconclusive = "inconclusive";
 
-    /// <summary>The author of an outcome that follows from a bank result, and is therefore no verdict.</summary>
+    /// <summary>The author of an outcome that follows from a bank result or a won dispute, and is no verdict.</summary>
     public const string ByBank = "bank-result";
 
     public static IReadOnlyList<string> All { get; } = [ConfirmedFraud, Suspected, FalsePositive, Inconclusive];

@@ -29,7 +29,8 @@ internal sealed class BlockSuggestionReader(NpgsqlDataSource database, TimeProvi
                 and {Label} is not false
         ), used as (
             select entity, value, min(hint) as hint, min(payment_id) as payment_id, count(*)::integer as payments,
-                array_remove(array_agg(distinct exact), null) || value as forms, bool_or(is_surge) as is_surge,
+                array_remove(array_agg(distinct exact), null) || value as forms,
+                bool_or(is_surge) and count(distinct coalesce(customer_id, card_hash, payment_id)) = 1 as is_surge,
                 bool_or(entity = 'shipping_address' and address_check = 'match'
                     and value in (texts ->> 'billing_address', texts ->> 'normalized_billing_address')) as is_verified,
                 (select min(list) from list_entries e join lists on name = list

@@ -1,4 +1,6 @@
+using Ecom.Contracts.Payments;
 using Ecom.Fraud.Alerts;
+using Ecom.Fraud.Payments;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -82,6 +84,32 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
             _ => (at - row.At).Duration() < _options.DedupWindow
                 && links.Reasons.Any(reason => row.ReasonCodes.Contains(reason.Value)),
         };
+    }
+
+    /// <summary>
+    /// Returns whether, within a day, the payment's buyer has two other declines or another payment in an open alert.
+    /// </summary>
+    public static Task<bool> HasCompanyAsync(
+        NpgsqlConnection connection, PaymentAttempted payment, CaseLinks links, CancellationToken cancellation)
+    {
+        // The range keeps PostgreSQL from reading the whole day by its index of times.
+        const string Sql = $"""
+            with others as (
+                select payment_id, succeeded from decisions d
+                where ({IdentifierQuery.Values} && @values or customer_id = @CustomerId) and payment_id <> @PaymentId
+                    and tstzrange(@at - interval '1 day', @at + interval '1 day') @> attempted_at)
+            select exists (select from others where not succeeded offset 1) or exists (
+                select from others
+                where 'open' = (
+                    select state from alert_payments p join alerts using (alert_id)
+                    where p.payment_id = others.payment_id))
+            """;
+
+        var values = links.Identifiers.Where(link => link.Kind == "address" || !link.IsPublic)
+            .Select(link => link.Value).ToArray();
+        var at = payment.AttemptedAt.UtcDateTime;
+        return connection.ExecuteScalarAsync<bool>(
+            Sql, new { values, payment.CustomerId, payment.PaymentId, at }, cancellation);
     }
 
     public static Task AddAsync(

@@ -36,24 +36,23 @@ internal sealed record CaseLinks(CaseLink[] Identifiers, CaseLink[] Reasons, Cas
 
     public bool HasSpecificLead => Lead is not null && !AlertKey.IsBroad(Lead);
 
+    /// <summary>Whether it was flagged for the traffic of its IP address, network, card range or shop.</summary>
+    public bool IsAboutManyBuyers =>
+        ShopWide is not null || Identifiers.Any(link => link.IsStrong && (link.IsBroad || link.Kind == "ip"));
+
     public static CaseLinks From(
         PaymentAttempted payment, IReadOnlyList<FraudReason> reasons, IReadOnlyDictionary<string, EntityKind> entities)
     {
         FraudReason[] main = [.. reasons.Where(IsMain)];
-
-        // The model also gives reasons such as "no earlier payment from this network", which link nothing.
         var causes = (
             from reason in main
-            where !IsModel(reason) || reason.Value > reason.Threshold
             let kind = AlertKey.FindKind(reason, entities)
             where kind is not null
             select (Kind: kind, Reason: reason)).ToArray();
         string[] strong = [.. causes.Where(one => AlertKey.IsStrong(one.Reason)).Select(one => one.Kind)];
 
-        // Payments that a shop-wide rule only tipped over are kept apart from the attack itself.
-        var shopWide = causes is not [("shop", var first), ..] ? null
-            : strong.Contains(Shop.Kind) || payment.Succeeded == false ? Shop
-            : Shop with { Value = first.Code };
+        // A buyer whom a shop-wide rule only tipped over is a stranger to the attack.
+        var isShopWide = causes is [("shop", _), ..] && (strong.Contains(Shop.Kind) || payment.Succeeded == false);
         return new CaseLinks(
             [
                 .. from kind in _kinds
@@ -62,17 +61,16 @@ internal sealed record CaseLinks(CaseLink[] Identifiers, CaseLink[] Reasons, Cas
                    select new CaseLink(kind, id, causes.Any(one => one.Kind == kind), strong.Contains(kind)),
             ],
             [
-                .. main.Where(reason => IsModel(reason) || !reason.Code.Contains(':', StringComparison.Ordinal))
+                .. main.Where(reason => !reason.Code.Contains(':', StringComparison.Ordinal))
                     .Select(reason => new CaseLink("reason", reason.Code, reason == main[0])),
             ],
-            shopWide,
+            isShopWide ? Shop : null,
             strong.FirstOrDefault());
 
         // During an attack, every payment gets a few points for it. Those must not pull bystanders into its case.
-        bool IsMain(FraudReason reason) => reason.Contribution is not { } points || (points > 0
-            && !reasons.Any(other => IsModel(other) == IsModel(reason) && other.Contribution > 2 * points));
+        // The model's reasons describe what is unusual about a payment, and not what it has in common with others.
+        bool IsMain(FraudReason reason) => !ModelReasons.Includes(reason)
+            && (reason.Contribution is not { } points
+                || (points > 0 && !reasons.Any(other => other.Contribution > 2 * points)));
     }
-
-    private static bool IsModel(FraudReason reason) =>
-        reason.Code.StartsWith(ModelReasons.Prefix, StringComparison.Ordinal);
 }

@@ -23,7 +23,7 @@ internal static class HeldOrderReader
     // A dispute about goods and a case that was closed undecided release nothing.
     private const string IsHeld = $"""
         case when {DecisionRow.NeverPaid} then false
-            when label.fraud then true
+            when label.fraud or alert.state = 'open' then true
             when label.source = 'analyst' or alert.state is null or alert.state = 'dismissed' then false
             else d.decision <> 'Allow' or alert.state = 'confirmed' end
         """;

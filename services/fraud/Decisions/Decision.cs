@@ -136,16 +136,13 @@ internal sealed record Decision
     public BankResult BankResult =>
         BankResult.From(Texts).With(LateResult) with { Succeeded = Succeeded, OrderId = OrderId };
 
-    /// <summary>
-    /// Whether the team should see the payment. A late result sends no declined payment to review, because there is no
-    /// order to hold.
-    /// </summary>
-    public bool NeedsAlert => Action != FraudDecision.Allow && !StepUp && !Backfill
-        && (Action == FraudDecision.Block || MayBePaid || WasHeldFromStart);
+    /// <summary>Whether the team should see the payment, unless it was declined and is no part of an attack.</summary>
+    public bool NeedsAlert => Action != FraudDecision.Allow && !StepUp && !Backfill;
 
-    private bool WasHeldFromStart => Revisions is [] or [{ Decision: FraudDecision.Review, StepUp: false }, ..];
-
-    private bool MayBePaid => Succeeded != false || Revisions.Any(revision => revision.Conflicts.Contains("succeeded"));
+    /// <summary>Whether the bank has refused the payment. A shop that obeys a block may report a failure too.</summary>
+    public bool IsDeclined => Succeeded == false
+        && !Revisions.Any(revision => revision.Conflicts.Contains("succeeded"))
+        && Revisions is not [{ Decision: FraudDecision.Block, Result.Succeeded: null }, ..];
 
     public RiskResult ToResult() => new(Action, Score, Reasons) { Risk = Risk, StepUp = StepUp };
 

@@ -52,6 +52,37 @@ internal sealed class DecisionStore(
         return await PaymentReader.FindAsync(connection, paymentId, cancellation);
     }
 
+    /// <summary>Returns the id of the payment to which the checkout's result for a payment applies.</summary>
+    /// <remarks>
+    /// If two attempts for one order are pending, a provider's report can join the wrong one. Nothing else tells them
+    /// apart, so the checkout's result then follows that report.
+    /// </remarks>
+    public async Task<string> FindAttemptAsync(string paymentId, BankResult result, CancellationToken cancellation)
+    {
+        // Both were pending if both were assessed before either got its first result.
+        const string Twins = $"""
+            select twin.payment_id from decisions d
+            cross join lateral (select * from decisions where order_id = d.order_id offset 0) twin
+            where d.payment_id = @paymentId and cardinality(d.reporters) > 1 and twin.payment_id <> d.payment_id
+                and (twin.amount, twin.currency) = (d.amount, d.currency) and twin.decision <> 'Block'
+                and coalesce(twin.reporters[1] = '{PaymentMatch.Checkout}', true)
+                and greatest(twin.decided_at, d.decided_at) <= least(
+                    (d.revisions -> 1 ->> 'at')::timestamptz, (twin.revisions -> 1 ->> 'at')::timestamptz)
+            order by twin.attempted_at
+            """;
+
+        var twins = await database.QueryAsync<string>(Twins, new { paymentId }, cancellation);
+        foreach (var id in twins is [] ? [] : twins.Prepend(paymentId))
+        {
+            if (await FindAsync(id, cancellation) is { } attempt && result.FindConflicts(attempt.BankResult) is [])
+            {
+                return id;
+            }
+        }
+
+        return paymentId;
+    }
+
     /// <summary>Stores the ids that the checkout has learned for a payment.</summary>
     public async Task AddIdsAsync(string paymentId, string[] ids, CancellationToken cancellation)
     {

@@ -28,9 +28,11 @@ internal static class DisputeExtensions
         /// <summary>Returns whether two reports of a payment are states of the same matter.</summary>
         public bool IsSameAs(Dispute other) => (dispute.Status, other.Status) switch
         {
-            ("refunded", _) or (_, "refunded") => dispute.Status == other.Status,
+            ("refunded", "refunded") => dispute.Category == other.Category,
+            ("refunded", _) or (_, "refunded") => dispute.DisputeId is not null && dispute.DisputeId == other.DisputeId,
 
-            // A warning has an id of its own, but is settled by the dispute for fraud that follows it.
+            // A warning has an id of its own. Only a chargeback settles it, because an inquiry can just lapse.
+            ("warning", "inquiry" or "closed") or ("inquiry" or "closed", "warning") => false,
             ("warning", _) or (_, "warning") => dispute.Category == other.Category,
             _ => dispute.DisputeId is null || other.DisputeId is null || dispute.DisputeId == other.DisputeId,
         };

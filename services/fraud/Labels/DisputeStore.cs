@@ -68,12 +68,14 @@ internal sealed class DisputeStore(NpgsqlDataSource database, LabelStore labels,
         var isFraud = isConfirmed || all.Except(earlier).Append(dispute).Any(one => one.ClaimsFraud);
         var isNews = !wasFraud
             || !earlier.Exists(one => one.ClaimsFraud && (one.Status is "open" || one.Status == dispute.Status));
+        var warnsTeam = isNews && !message.Backfill && dispute is { ClaimsFraud: true, Status: not "refunded" };
+        var clearsFraud = dispute.Category == "fraud" && !isFraud;
         var label = new NewLabel(message.EventId, paymentId, isFraud, "dispute", dispute.Reason, knownAt)
         {
             Backfill = message.Backfill,
             Dispute = dispute,
             OrderId = message.OrderId,
-            AlertDue = isNews && !message.Backfill && dispute is { ClaimsFraud: true, Status: not "refunded" },
+            AlertDue = warnsTeam || clearsFraud,
         };
         if (await labels.InsertAsync(connection, label, clock.GetUtcNow(), cancellation) > 0)
         {

@@ -20,7 +20,7 @@ internal sealed record NewLabel(
     /// <summary>The order that finds the payment if its id does not.</summary>
     public string? OrderId { get; init; }
 
-    /// <summary>Whether the team must be alerted.</summary>
+    /// <summary>Whether the payment's alert must be raised, updated or resolved.</summary>
     public bool AlertDue { get; init; }
 }
 

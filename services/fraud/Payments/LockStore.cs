@@ -29,7 +29,7 @@ internal static class LockStore
     public static IEnumerable<long> GetKeys(PaymentAttempted payment, IEnumerable<EntityKey> entities) =>
         entities.Select(entity => $"{entity.Kind}:{entity.Id}")
             .Concat((payment.OtherIds ?? []).Append(payment.PaymentId).Select(id => $"payment:{id}"))
-            .Concat(payment.OrderId is { } order ? [$"order:{order.TrimStart('#')}"] : [])
+            .Concat(PaymentMatch.GetOrderIds(payment.OrderId, payment.OtherIds).Select(id => $"order:{id}"))
             .Select(GetKey).Distinct();
 
     /// <summary>

@@ -27,17 +27,19 @@ internal static class PaymentIdStore
             """;
         const string Sql = $"""
             {Select} where payment_id = any(@ids)
-            union all {Select} where other_ids && @ids
-            union all {Select} where order_id in (@order::text, '#' || @order::text) and amount = @Amount
+            union all {Select} where other_ids && @otherIds
+            union all {Select} where order_id = any(@orders) and amount = @Amount
             union all {Select} where {IdentifierQuery.Values} && @buyer and amount = @Amount
                 and tstzrange(@from, @until, '[]') @> attempted_at
             """;
 
         string[] ids = [report.PaymentId, .. report.OtherIds ?? []];
+        var orders = PaymentMatch.GetOrderIds(report.OrderId, report.OtherIds);
         var arguments = new
         {
             ids,
-            order = report.OrderId?.TrimStart('#'),
+            otherIds = ids.Union(orders.Select(id => PaymentMatch.OrderIdPrefix + id)).ToArray(),
+            orders = orders.SelectMany(id => new[] { id, $"#{id}" }).ToArray(),
             report.Amount.Amount,
             buyer = new[] { report.CardHash, report.EmailHash }.OfType<string>().ToArray(),
             from = report.AttemptedAt.ToUniversalTime() - PaymentMatch.BuyerWindow,

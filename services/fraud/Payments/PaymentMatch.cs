@@ -8,6 +8,9 @@ internal sealed record PaymentMatch
     /// <summary>The reporter of a payment that names none.</summary>
     public const string Checkout = "checkout";
 
+    /// <summary>Starts one of a payment's other ids if that is a second id of its order.</summary>
+    public const string OrderIdPrefix = "order-id:";
+
     /// <summary>How far apart two reports can be if only the buyer connects them.</summary>
     public static readonly TimeSpan BuyerWindow = TimeSpan.FromMinutes(15);
 
@@ -48,6 +51,15 @@ internal sealed record PaymentMatch
             !one.WasBlocked,
             -one.GetDistance(report)));
 
+    /// <summary>Returns the ids that a payment has for its order.</summary>
+    public static string[] GetOrderIds(string? orderId, IEnumerable<string>? otherIds) =>
+    [
+        .. orderId is null ? [] : new[] { orderId.TrimStart('#') },
+        .. from id in otherIds ?? []
+           where id.StartsWith(OrderIdPrefix, StringComparison.Ordinal)
+           select id[OrderIdPrefix.Length..],
+    ];
+
     private bool HasId(string id) => PaymentId == id || OtherIds.Contains(id);
 
     private bool SharesId(PaymentAttempted report) => report.OtherIds?.Any(HasId) == true;
@@ -65,7 +77,8 @@ internal sealed record PaymentMatch
 
     private bool Fits(PaymentAttempted report)
     {
-        var isSameOrder = Compare(OrderId?.TrimStart('#'), report.OrderId?.TrimStart('#'));
+        var (known, reported) = (GetOrderIds(OrderId, OtherIds), GetOrderIds(report.OrderId, report.OtherIds));
+        bool? isSameOrder = known is [] || reported is [] ? null : known.Intersect(reported).Any();
 
         // A shop has its own fingerprints, so a different one does not prove a different card.
         var hasShopsCard = report.ReportedBy == "shop" || Reporters is ["shop", ..];

@@ -13,6 +13,7 @@ namespace Ecom.Fraud.Reports;
 internal static class ReportEndpoints
 {
     private const int MaxDays = 366;
+    private const int MaxMonths = 24;
     private const string ServiceNeedsView = "A key with the scope service also needs view, as that of analytics has.";
 
     public static void MapReports(this IEndpointRouteBuilder app)
@@ -43,6 +44,11 @@ internal static class ReportEndpoints
             .WithParameter("days", $"The number of days up to and including today, from 1 to {MaxDays}.")
             .WithParameter("imported", "Counts only imported payments, or only live ones. By default both count.")
             .WithSummary("Counts stopped fraud, missed fraud and stopped genuine payments, by day and by rule.");
+        reports.MapGet("/results/chargebacks", GetChargebacks)
+            .WithName(nameof(GetChargebacks))
+            .WithParameter("months", $"The number of months up to and including this one, from 1 to {MaxMonths}.")
+            .WithSummary("Returns the chargeback rate by month.")
+            .WithDescription("Early fraud warnings, inquiries and prevented disputes are no chargebacks.");
         app.MapGet("/v1/results/stopped", GetStoppedPurchases)
             .WithName(nameof(GetStoppedPurchases))
             .WithSummary("Sums the purchases that screening stopped in a period. A buyer's sitting counts once.")
@@ -139,6 +145,12 @@ internal static class ReportEndpoints
         return problems.Count > 0 ? TypedResults.ValidationProblem(problems) : TypedResults.Ok(
             paging.Page(await events.ListAsync(filter, explain, paging.Offset, limit, cancellation), limit));
     }
+
+    private static async Task<Results<Ok<ChargebackReport>, ValidationProblem>> GetChargebacks(
+        ChargebackReader chargebacks, CancellationToken cancellation, int months = 12) =>
+        months is < 1 or > MaxMonths
+            ? ChangeResponses.Invalid(nameof(months), $"Must be between 1 and {MaxMonths}.")
+            : TypedResults.Ok(await chargebacks.ReadAsync(months, cancellation));
 
     private static async Task<Results<Ok<ScreeningResults>, ValidationProblem>> GetResults(
         ResultReader results, CancellationToken cancellation, int days = 30, bool? imported = null) =>

@@ -47,6 +47,21 @@ internal sealed class AlertWriter(
     public static OutboxMessage Scored(Decision decision, string? traceParent) =>
         new(PaymentIds.Scored(decision.PaymentId), ToScored(decision), traceParent);
 
+    /// <summary>Returns whether a payment was declined and is no part of an attack, so nobody need decide it.</summary>
+    public async Task<bool> IsLoneDeclineAsync(
+        NpgsqlConnection connection, PendingPayment pending, Decision decision, CancellationToken cancellation)
+    {
+        if (!decision.IsDeclined || GetCounterLinks(decision) is not []
+            || Campaign.Find(pending.Ring, _rings) is not null)
+        {
+            return false;
+        }
+
+        var payment = pending.Payment;
+        var own = CaseLinks.From(payment, decision.Reasons, _options.Entities);
+        return !own.IsAboutManyBuyers && !await CaseLinkStore.HasCompanyAsync(connection, payment, own, cancellation);
+    }
+
     /// <summary>Raises or joins an alert for a review or block decision, in the current trace.</summary>
     /// <param name="connection">The connection with the transaction that stores the decision.</param>
     /// <param name="payment">The payment.</param>

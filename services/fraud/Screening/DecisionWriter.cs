@@ -103,9 +103,8 @@ internal sealed class DecisionWriter(
 
         foreach (var pending in needsLocks[true].Except(joining))
         {
-            var raises = RaisesAlert(pending);
-            await StoreSeparatelyAsync(connection, pending, raises, cancellation);
-            RecordMetrics(pending, raises);
+            await StoreSeparatelyAsync(connection, pending, cancellation);
+            RecordMetrics(pending);
         }
     }
 
@@ -179,12 +178,12 @@ internal sealed class DecisionWriter(
             batch.Add(LockStore.CommitAndKeep);
             await batch.ExecuteNonQueryAsync(cancellation);
             outbox.WakeRelay();
-            Array.ForEach(group, pending => RecordMetrics(pending, raises: false));
+            Array.ForEach(group, RecordMetrics);
         }
     }
 
     private async Task StoreSeparatelyAsync(
-        NpgsqlConnection connection, PendingPayment pending, bool raises, CancellationToken cancellation)
+        NpgsqlConnection connection, PendingPayment pending, CancellationToken cancellation)
     {
         // These writes belong to the payment's trace, not to the batch's.
         Activity.Current = pending.Trace;
@@ -201,6 +200,8 @@ internal sealed class DecisionWriter(
         // Not all alert and case queries are key lookups, so restore normal query planning.
         batch.Add($"select {Planner.UsualPlans}");
         await batch.ExecuteNonQueryAsync(cancellation);
+        var raises = RaisesAlert(pending)
+            && !await alerts.IsLoneDeclineAsync(connection, pending, pending.Decision!, cancellation);
         var alertId = raises
             ? await alerts.RaiseAsync(connection, pending.Payment, pending.Decision!, pending.Ring, cancellation)
             : (Guid?)null;
@@ -217,12 +218,12 @@ internal sealed class DecisionWriter(
     private bool RaisesAlert(PendingPayment pending) => pending.Decision!.NeedsAlert
         && clock.GetUtcNow() - pending.Payment.AttemptedAt <= options.Value.LateAfter;
 
-    private static void RecordMetrics(PendingPayment pending, bool raises)
+    private static void RecordMetrics(PendingPayment pending)
     {
         var decision = pending.Decision!;
         var tag = Telemetry.GetTag(decision);
         Telemetry.Decisions.Add(1, tag, new("ecom.fraud.arrival", decision.Arrival.ToString().ToLowerInvariant()));
-        Telemetry.Alerts.Add(raises ? 1 : 0, tag);
+        Telemetry.Alerts.Add(decision.AlertId is null ? 0 : 1, tag);
         Telemetry.Fallbacks.Add(decision.Fallback is null ? 0 : 1);
         if (decision.DegradedBecause is { } cause)
         {

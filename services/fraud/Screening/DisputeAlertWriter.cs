@@ -8,7 +8,8 @@ using Npgsql;
 
 namespace Ecom.Fraud.Screening;
 
-/// <summary>Alerts the team to fraud warnings and chargebacks. The payment's decision stays as it was.</summary>
+/// <summary>Alerts the team to fraud warnings and chargebacks, and resolves the alert of a won dispute.</summary>
+/// <remarks>The payment's decision stays as it was.</remarks>
 internal sealed class DisputeAlertWriter(
     NpgsqlDataSource database,
     DecisionStore decisions,
@@ -41,12 +42,18 @@ internal sealed class DisputeAlertWriter(
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await LockStore.ShareErasureAsync(connection, cancellation);
         await LockStore.HoldPaymentAsync(connection, dispute.PaymentId, cancellation);
-        if (await connection.ExecuteScalarAsync<bool>(Claim, new { dispute.Position, dispute.PaymentId }, cancellation)
+        var isFraud = await connection.ExecuteScalarAsync<bool?>(
+            Claim, new { dispute.Position, dispute.PaymentId }, cancellation);
+        if (isFraud == dispute.ClaimsFraud
             && await decisions.FindAsync(dispute.PaymentId, cancellation) is { } decision)
         {
-            await (decision.AlertId is null
-                ? RaiseAsync(connection, Suspect(decision, dispute), cancellation)
-                : UpdateAsync(connection, Suspect(decision, dispute), cancellation));
+            await ((isFraud, decision.AlertId) switch
+            {
+                (true, null) => RaiseAsync(connection, Suspect(decision, dispute), cancellation),
+                (true, _) => UpdateAsync(connection, Suspect(decision, dispute), cancellation),
+                (_, null) => Task.CompletedTask,
+                _ => ResolveAsync(connection, decision, cancellation),
+            });
         }
 
         await transaction.CommitAsync(cancellation);
@@ -83,6 +90,27 @@ internal sealed class DisputeAlertWriter(
         var payment = await PaymentReader.ReadAsync(connection, suspected.PaymentId, cancellation);
         payment = payment with { OrderId = suspected.OrderId, Amount = suspected.Amount };
         await alerts.RaiseAsync(connection, payment, suspected, ring: null, cancellation);
+    }
+
+    private async Task ResolveAsync(NpgsqlConnection connection, Decision won, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            update alerts
+            set state = '{AlertState.Dismissed}', outcome = '{Outcome.FalsePositive}', closed_at = @now,
+                closed_by = '{Outcome.ByBank}', version = version + 1
+            where alert_id = @AlertId and state = 'open' and not {RevisedAlertWriter.HasOtherSuspects}
+            returning {AlertRow.Columns}
+            """;
+
+        var now = StoredTime.Truncate(clock.GetUtcNow());
+        var (alert, _) = await RevisedAlertWriter.LockAsync(connection, won.PaymentId, now, cancellation);
+        var arguments = new { alert.AlertId, won.PaymentId, now };
+        if (await connection.QuerySingleOrDefaultAsync<AlertRow>(Sql, arguments, cancellation) is { } resolved)
+        {
+            var update = resolved.ToUpdate(AlertChange.Resolved, now, Outcome.ByBank);
+            await updates.PublishAsync(
+                connection, update with { PaymentId = won.PaymentId, OrderId = won.OrderId }, cancellation);
+        }
     }
 
     // A team that has confirmed the fraud needs no reminder. Any other outcome is open to question again.

@@ -21,6 +21,22 @@ namespace Ecom.Fraud.Screening;
 internal sealed class RevisedAlertWriter(
     AlertWriter alerts, CaseStore cases, RingStore rings, Outbox outbox, IOptions<FraudOptions> options)
 {
+    /// <summary>
+    /// A SQL condition for the alert @AlertId: a payment besides @PaymentId counts as fraud, or is flagged and has not
+    /// won a dispute for fraud.
+    /// </summary>
+    public const string HasOtherSuspects = $"""
+        exists (
+            select from alert_payments p
+            cross join lateral (
+                select (array_agg(fraud order by {LabelStore.Newest}))[1] as is_fraud,
+                    bool_or(category = 'fraud' and status in ('won', 'closed') and not superseded) as has_won
+                from labels where payment_id = p.payment_id) as known
+            where p.alert_id = @AlertId and p.payment_id <> @PaymentId
+                and (is_fraud or has_won is not true
+                    and (select decision <> 'Allow' from decisions d where d.payment_id = p.payment_id)))
+        """;
+
     private const string By = Outcome.ByBank;
 
     /// <returns>The decision with its alert, or null if the team's work takes precedence over it.</returns>
@@ -32,8 +48,10 @@ internal sealed class RevisedAlertWriter(
                 {Planner.UsualPlans}
             """;
 
-        var isMilder = revised.Action < pending.Decision!.Action || !revised.NeedsAlert;
         var isFraud = await connection.ExecuteScalarAsync<bool?>(Label, new { revised.PaymentId }, cancellation);
+        var needsAlert = revised.NeedsAlert
+            && !await alerts.IsLoneDeclineAsync(connection, pending, revised, cancellation);
+        var isMilder = revised.Action < pending.Decision!.Action || !needsAlert;
         if (isFraud == true && isMilder)
         {
             return null;
@@ -41,7 +59,9 @@ internal sealed class RevisedAlertWriter(
 
         if (revised.AlertId is null)
         {
-            return revised with { AlertId = await RaiseAsync(connection, pending, revised, cancellation) };
+            return needsAlert
+                ? revised with { AlertId = await RaiseAsync(connection, pending, revised, cancellation) }
+                : revised;
         }
 
         var (alert, isTaken) = await LockAsync(connection, revised.PaymentId, revised.Revisions[^1].At, cancellation);
@@ -51,7 +71,8 @@ internal sealed class RevisedAlertWriter(
         }
 
         await UpdatePaymentAsync(connection, alert, revised, cancellation);
-        await PublishAsync(connection, await UpdateAsync(connection, alert, revised, cancellation), cancellation);
+        var update = await UpdateAsync(connection, alert, revised, needsAlert, cancellation);
+        await PublishAsync(connection, update, cancellation);
         return revised with { AlertId = alert.AlertId };
     }
 
@@ -76,7 +97,7 @@ internal sealed class RevisedAlertWriter(
         NpgsqlConnection connection, PendingPayment pending, Decision revised, CancellationToken cancellation)
     {
         var now = revised.Revisions[^1].At;
-        if (!revised.NeedsAlert || pending.Payment.Backfill || now - revised.AttemptedAt > options.Value.LateAfter)
+        if (pending.Payment.Backfill || now - revised.AttemptedAt > options.Value.LateAfter)
         {
             return null;
         }
@@ -140,14 +161,8 @@ internal sealed class RevisedAlertWriter(
     }
 
     private async Task<FraudAlertUpdated> UpdateAsync(
-        NpgsqlConnection connection, AlertRow alert, Decision revised, CancellationToken cancellation)
+        NpgsqlConnection connection, AlertRow alert, Decision revised, bool needsAlert, CancellationToken cancellation)
     {
-        const string HasOthers = """
-            select exists (
-                select from alert_payments p
-                where alert_id = @AlertId and payment_id <> @PaymentId
-                    and (select decision <> 'Allow' from decisions d where d.payment_id = p.payment_id))
-            """;
         const string Update = $"""
             update alerts
             set state = @state, outcome = @outcome, closed_at = @closedAt, closed_by = @closedBy, version = version + 1,
@@ -156,9 +171,9 @@ internal sealed class RevisedAlertWriter(
             returning {AlertRow.Columns}
             """;
 
-        var isOpen = revised.NeedsAlert || (alert.State == AlertState.Open
+        var isOpen = needsAlert || (alert.State == AlertState.Open
             && await connection.ExecuteScalarAsync<bool>(
-                HasOthers, new { alert.AlertId, revised.PaymentId }, cancellation));
+                $"select {HasOtherSuspects}", new { alert.AlertId, revised.PaymentId }, cancellation));
         var outcome = isOpen ? null
             : revised.Action == FraudDecision.Allow ? Outcome.FalsePositive : Outcome.Inconclusive;
         var strictest = revised is { IsTaken: true, Action: FraudDecision.Review } && alert.Occurrences == 1
@@ -179,7 +194,7 @@ internal sealed class RevisedAlertWriter(
                 score,
                 severity = (short)Severity.Compute(
                     strictest, score, alert.Occurrences, alert.BaseAmount, alert.BaseCurrency, options.Value.Alerts),
-                codes = alert.ReasonCodes.Union(revised.NeedsAlert ? reasons.Select(one => one.Code) : []).ToArray(),
+                codes = alert.ReasonCodes.Union(needsAlert ? reasons.Select(one => one.Code) : []).ToArray(),
             },
             cancellation);
         var change = !isOpen ? AlertChange.Resolved

@@ -45,7 +45,8 @@ internal sealed class RevisionWriter(
             var revised = HoldIfTaken(before, await EvaluateAsync(connection, pending, recorded, cancellation));
             var changesDecision = revised.Action != before.Action || revised.NeedsAlert != before.NeedsAlert;
             var reportAddsOrder = pending.Report is not null && revised.OrderId != before.OrderId;
-            var changesDetails = revised.Risk != before.Risk || reportAddsOrder;
+            var changesOutcome = revised.IsDeclined != before.IsDeclined;
+            var changesDetails = revised.Risk != before.Risk || reportAddsOrder || changesOutcome;
             var changesAlert = changesDecision || (revised.NeedsAlert && changesDetails);
             if (!changesAlert && revised.ExpectedLoss == before.ExpectedLoss)
             {

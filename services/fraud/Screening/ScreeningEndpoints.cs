@@ -122,7 +122,10 @@ internal static class ScreeningEndpoints
         var (id, result) = (CleanText.Clean(CleanText.ForLookup(paymentId)) ?? "", request.ToResult());
 
         // Its first query can block its thread while PostgreSQL is silent.
-        var revising = Task.Run(() => engine.ReviseAsync(id, result, Arrival.Request, cancellation), cancellation);
+        var revising = Task.Run(
+            async () => await engine.ReviseAsync(
+                await decisions.FindAttemptAsync(id, result, cancellation), result, Arrival.Request, cancellation),
+            cancellation);
         if (await postgres.WaitAsync(revising) is not { } decision)
         {
             return TypedResults.Problem(

@@ -187,8 +187,18 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
         await stripe.SendAsync("radar.early_fraud_warning.created", FraudWarning(_id).With("created", now));
 
         await WaitForAsync("held");
+
+        await stripe.SendAsync("charge.dispute.created", JsonNode.Parse($$"""
+            {"id":"dp_{{_id}}","object":"dispute","charge":"ch_{{_id}}","created":{{now}},"amount":8000,
+             "currency":"gbp","is_charge_refundable":false,"reason":"fraudulent","status":"prevented"}
+            """)!);
+
+        await Eventually.ReadAsync(
+            () => Admin.GetAsync("fraud", $"/v1/disputes?paymentId=ch_{_id}"),
+            found => found["items"]!.AsArray().Any(one => $"{one!["status"]}" == "refunded"));
         var payment = Assert.Single(await FindPaymentsAsync(Number));
-        Assert.Equal(("Allow", "on-hold held"), ($"{payment!["decision"]}", ShopState));
+        Assert.True((bool?)payment!["fraud"]);
+        Assert.Equal(("Allow", "on-hold held"), ($"{payment["decision"]}", ShopState));
     }
 
     [Theory]

@@ -40,16 +40,14 @@ public sealed partial class ModelTests
     }
 
     [Fact]
-    public async Task A_surge_of_payments_that_the_model_stops_for_one_reason_shares_an_alert()
+    public async Task Strangers_whom_the_model_stops_for_one_reason_share_no_case()
     {
         await ServeAsync(911, Model());
         await CloseAlertsAsync();
         await DecideManyAsync("surge", 30);
 
-        Assert.Equal(21, await ScalarAsync("select count(*) from alerts where payment_id like 'surge-%'"));
-        Assert.Equal(10, await ScalarAsync("select occurrences from alerts where payment_id = 'surge-20'"));
         Assert.Equal(
-            1, await ScalarAsync("select count(distinct case_id) from alerts where payment_id like 'surge-%'"));
+            30, await ScalarAsync("select count(distinct case_id) from alerts where payment_id like 'surge-%'"));
         await CloseAlertsAsync();
     }
 

@@ -65,6 +65,36 @@ public sealed partial class VerdictTests
     public async Task A_payment_that_has_reached_the_bank_is_not_stepped_up() => Assert.Equal(
         "Review", $"{(await shop.PayAsync("unverified", Buyer, _canStepUp, new { cvcResult = "match" }))["decision"]}");
 
+    [Theory]
+    [InlineData("first")]
+    [InlineData("late")]
+    [InlineData("held")]
+    public async Task Only_the_third_decline_of_a_buyer_leaves_a_case(string arrival)
+    {
+        var waiting = new List<int>();
+        var declined = new { succeeded = false, cvcResult = "mismatch" };
+        foreach (var _ in Enumerable.Range(0, 3))
+        {
+            await (arrival == "first"
+                ? (Task)shop.PayAsync("none", Buyer, declined)
+                : ReportAsync(await shop.PayAsync(arrival == "held" ? "odd" : "none", Buyer), declined));
+            waiting.Add((await shop.GetAsync("cases/queue")).AsArray().Count);
+        }
+
+        Assert.Equal([0, 0, 1], waiting);
+    }
+
+    [Fact]
+    public async Task A_blocked_payment_that_the_shop_reports_as_failed_keeps_its_case()
+    {
+        await AddEntryAsync("customer", _id, "Block");
+        await JobCycle.RunAsync(shop.Second.Services.GetRequiredService<CurrentRules>());
+
+        await ReportAsync(await shop.PayAsync("none", Buyer), new { succeeded = false });
+
+        Assert.Equal(["open"], Read(await shop.GetAsync("cases/queue"), "state"));
+    }
+
     [Fact]
     public async Task A_declined_payment_is_never_released_and_is_no_expected_loss()
     {

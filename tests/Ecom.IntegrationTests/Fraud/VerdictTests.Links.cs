@@ -34,9 +34,31 @@ public sealed partial class VerdictTests
         await shop.PayAsync("shop_many");
         await shop.PayAsync("address_many", address);
         await shop.PayAsync("shop_many");
-        await shop.PayAsync("odd", new { amount = 10_001 });
 
-        await AssertCasesAsync("1 ", "2 shop", "3 address");
+        await AssertCasesAsync("2 shop", "3 address");
+    }
+
+    [Fact]
+    public async Task A_weak_reason_about_the_shop_links_no_strangers()
+    {
+        await shop.PayAsync("shop_many");
+        await shop.PayAsync("odd", new { amount = 10_001 });
+        await shop.PayAsync("other", new { amount = 10_001 });
+
+        await AssertCasesAsync("1 ", "1 ", "1 ");
+    }
+
+    [Fact]
+    public async Task An_address_that_several_buyers_of_a_surge_share_is_no_bystander()
+    {
+        var address = new { shippingAddress = $"1 {_id} Road" };
+        var first = await shop.PayAsync("shop_many", address, Buyer);
+        await shop.PayAsync("shop_many", Buyer);
+        await shop.PayAsync("shop_many", address, new { customerId = $"other{_id}" });
+
+        var offered = await shop.GetAsync($"cases/{await shop.CloseAsync(first, Confirmed)}/block-suggestions");
+
+        Assert.Equal(["card surge", "shipping_address "], Read(offered, "entity", "warning"));
     }
 
     [Fact]

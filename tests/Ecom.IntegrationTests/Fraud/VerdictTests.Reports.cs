@@ -118,6 +118,37 @@ public sealed partial class VerdictTests
         Assert.Equal(expected, await shop.QueryAsync($"select count(*) from decisions where customer_id = '{_id}'"));
     }
 
+    [Theory]
+    [InlineData("sp")]
+    [InlineData("ps")]
+    public async Task A_decline_counts_once_if_the_provider_has_the_orders_other_id(string by)
+    {
+        foreach (var who in by)
+        {
+            var report = Report(who) with { Succeeded = false };
+            await DecideAsync(
+                who == 's' ? report with { OtherIds = [$"order-id:7{_id}"] } : report with { OrderId = $"7{_id}" });
+        }
+
+        Assert.Equal([_id], Read(await shop.GetAsync($"decisions?search={_id}"), "orderId"));
+    }
+
+    [Fact]
+    public async Task Two_pending_attempts_that_were_joined_crosswise_accept_their_bank_results()
+    {
+        await DecideAsync(Report('c', 1) with { Succeeded = null });
+        await DecideAsync(Report('c', 2) with { Succeeded = null });
+        await DecideAsync(Report('p', 3) with { Succeeded = false, CodeCheck = "mismatch" });
+        await DecideAsync(Report('p', 4));
+
+        await shop.PostAsync($"decisions/c1{_id}/bank-result", new { succeeded = false, cvcResult = "mismatch" });
+        var paid = await shop.PostAsync($"decisions/c2{_id}/bank-result", new { succeeded = true });
+
+        Assert.Equal($"c2{_id} Allow", $"{paid["paymentId"]} {paid["decision"]}");
+        Assert.Equal(["false", "true"], Read(await shop.GetAsync($"decisions?search={_id}"), "succeeded"));
+        Assert.Empty((await shop.GetAsync("cases/queue")).AsArray());
+    }
+
     [Fact]
     public async Task A_cardholder_whose_card_is_reported_later_counts_once()
     {
