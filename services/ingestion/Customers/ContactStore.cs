@@ -31,6 +31,9 @@ internal sealed class ContactStore(
         where (not excluded.is_typed, excluded.at) >= (not c.is_typed, c.at)
         """;
 
+    // A customer has one such field for each shipping address. It ends with the address's hash.
+    private const string ShippingPrefix = "shipping:";
+
     private const string Unreadable = "Some details were encrypted with another Privacy:HashKey. Restore that key, or "
         + "send or import the customer's details again.";
 
@@ -81,11 +84,14 @@ internal sealed class ContactStore(
             cancellation);
 
         static (string Field, string? Text)[] List(ContactDetails sent) =>
-            [("name", sent.Name), ("email", sent.Email), ("phone", sent.Phone), ("address", sent.Address)];
+        [
+            ("name", sent.Name), ("email", sent.Email), ("phone", sent.Phone), ("address", sent.Address),
+            (ShippingPrefix + sent.Shipping?.Hash, sent.Shipping?.Text),
+        ];
     }
 
     /// <summary>Returns the details of customers, each given by any of their ids, and audits that.</summary>
-    public async Task<List<CustomerContact>> RevealAsync(string[] ids, CancellationToken cancellation)
+    public async Task<List<CustomerContact>> RevealAsync(string[] ids, bool shipping, CancellationToken cancellation)
     {
         if (shop.Description.StoreContacts is not true)
         {
@@ -93,7 +99,7 @@ internal sealed class ContactStore(
         }
 
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        var found = await ReadAsync(connection, ids, cancellation);
+        var found = await ReadAsync(connection, ids, shipping, cancellation);
         if (found.Count > 0)
         {
             var subject = found is [var only] ? $"customer:{only.CustomerId}" : "contacts:list";
@@ -104,20 +110,23 @@ internal sealed class ContactStore(
     }
 
     public async Task<List<CustomerContact>> ReadAsync(
-        NpgsqlConnection connection, string[] ids, CancellationToken cancellation)
+        NpgsqlConnection connection, string[] ids, bool shipping, CancellationToken cancellation)
     {
-        const string Sql =
-            "select customer_id, field, value, is_typed from contact_details where customer_id = any(@all)";
+        const string Sql = $"""
+            select customer_id, field, value, is_typed from contact_details
+            where customer_id = any(@all) and (@shipping or not field ^@ '{ShippingPrefix}')
+            """;
 
         var merged = await MergedCustomers.FindAsync(connection, ids, cancellation);
         string[] all = [.. ids, .. merged.Values];
         var rows = (await connection.QueryAsync<(string Id, string Field, byte[] Value, bool IsTyped)>(
-            Sql, new { all }, cancellation)).ToLookup(row => row.Id);
+            Sql, new { all, shipping }, cancellation)).ToLookup(row => row.Id);
         return
         [
             .. from id in ids.Distinct()
                let own = rows[merged.GetValueOrDefault(id, id)]
                let values = own.ToDictionary(row => row.Field, row => Decrypt(row.Value))
+               let addresses = values.Keys.Where(field => field.StartsWith(ShippingPrefix, StringComparison.Ordinal))
                where values.Count > 0
                select new CustomerContact(
                    id,
@@ -125,8 +134,14 @@ internal sealed class ContactStore(
                    values.GetValueOrDefault("email"),
                    values.GetValueOrDefault("phone"),
                    values.GetValueOrDefault("address"),
-                   [.. own.Where(row => row.IsTyped).Select(row => row.Field).Order(StringComparer.Ordinal)],
-                   values.ContainsValue(null) ? Unreadable : null),
+                   [.. own.Where(row => row.IsTyped).Select(row => row.Field).Except(addresses).Order()],
+                   values.ContainsValue(null) ? Unreadable : null)
+               {
+                   ShippingAddresses = shipping
+                       ? addresses.Where(field => values[field] is not null)
+                           .ToDictionary(field => field[ShippingPrefix.Length..], field => values[field]!)
+                       : null,
+               },
         ];
     }
 

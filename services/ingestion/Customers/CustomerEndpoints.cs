@@ -32,8 +32,8 @@ internal static class CustomerEndpoints
     public static async Task<Results<Ok<List<CustomerContact>>, ValidationProblem>> ReadContacts(
         ContactRequest request, ContactStore contacts, CancellationToken cancellation) =>
         request.CustomerIds is { Length: <= MaxContacts } ids
-            ? TypedResults.Ok(
-                await contacts.RevealAsync([.. ids.Select(CleanText.Clean).OfType<string>()], cancellation))
+            ? TypedResults.Ok(await contacts.RevealAsync(
+                [.. ids.Select(CleanText.Clean).OfType<string>()], request.ShippingAddresses, cancellation))
             : ApiErrors.Field("customerIds", $"Must be a list of up to {MaxContacts} ids.");
 
     private static async Task<Results<Ok<IReadOnlyList<CustomerMatch>>, ValidationProblem>> SearchCustomers(
@@ -61,6 +61,9 @@ internal sealed record ContactRequest
     /// <summary>Up to 1,000 current or former ids.</summary>
     [Required]
     public string[]? CustomerIds { get; init; }
+
+    /// <summary>Whether to add the shipping addresses of the customers' orders and payments.</summary>
+    public bool ShippingAddresses { get; init; }
 }
 
 /// <summary>A search for customers.</summary>

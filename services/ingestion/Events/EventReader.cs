@@ -132,7 +132,9 @@ internal sealed class EventReader(
             BuyerEmailHash = email?.ValueHash,
             BuyerIdHash = email?.IdHash,
             IsGuest = isGuest,
-            Contact = shop?.Description.StoreContacts is true ? ContactFields.Read(envelope, message) : null,
+            Contact = shop?.Description.StoreContacts is true
+                ? ContactFields.Read(envelope, message, personal)
+                : null,
             Link = isGuest || message is CustomerIdentified ? null : IdentityMapping.Link(envelope),
         };
     }

@@ -131,7 +131,8 @@ internal sealed class CustomerDataStore(
             ? null
             : new CustomerExport(scope.Person, rows, master, consents, bodies, browsers, events, orders, rejected)
             {
-                Contact = (await contacts.ReadAsync(connection, [scope.CustomerId], cancellation)).FirstOrDefault(),
+                Contact = (await contacts.ReadAsync(connection, [scope.CustomerId], shipping: true, cancellation))
+                    .FirstOrDefault(),
             };
     }
 
@@ -232,7 +233,7 @@ internal sealed class CustomerDataStore(
     private async Task<RequestWork> ReadAddressesAsync(
         NpgsqlConnection connection, PersonKey key, PersonScope scope, CancellationToken cancellation)
     {
-        var stored = await contacts.ReadAsync(connection, [scope.CustomerId], cancellation);
+        var stored = await contacts.ReadAsync(connection, [scope.CustomerId], shipping: false, cancellation);
         var emails = scope.Person.Keys.Where(one => one.Kind == CustomerKey.Email).SelectMany(one => one.Hashes);
         return new RequestWork([], [])
         {

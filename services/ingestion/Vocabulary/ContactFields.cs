@@ -1,5 +1,7 @@
+using System.Text.Json;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
+using Ecom.Contracts.Payments;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Shops.Cleaning;
@@ -7,7 +9,7 @@ using Ecom.Shops.Privacy;
 
 namespace Ecom.Ingestion.Vocabulary;
 
-/// <summary>Reads the contact details among the traits of an identify event or an order.</summary>
+/// <summary>Reads the contact details of an identify event, an order or a payment.</summary>
 internal static class ContactFields
 {
     private const int MaxLength = 320;
@@ -18,11 +20,12 @@ internal static class ContactFields
     public static IReadOnlyList<string> Names { get; } =
         ["name", "first_name", "firstName", "last_name", "lastName", "street", "postal_code", "postalCode"];
 
-    public static ContactDetails? Read(Envelope envelope, object message)
+    public static ContactDetails? Read(Envelope envelope, object message, PersonalData personal)
     {
+        var shipping = message is OrderPlaced or PaymentAttempted ? ReadShipping(envelope, personal) : null;
         if (message is not (CustomerIdentified or OrderPlaced))
         {
-            return null;
+            return shipping is null ? null : new(null, null, null, null, AreTyped: true) { Shipping = shipping };
         }
 
         // Imports put the name and address into "contact", which a shop without contact details need not be told of.
@@ -36,8 +39,18 @@ internal static class ContactFields
             address is null ? Text(person, "address")
                 : Text(address, "street") is null ? null
                 : Join(", ", address, _addressParts),
-            message is OrderPlaced || (person.Flag("typed") ?? DerivedIds.IsTyped(envelope.CustomerId)));
+            message is OrderPlaced || (person.Flag("typed") ?? DerivedIds.IsTyped(envelope.CustomerId)))
+        {
+            Shipping = shipping,
+        };
     }
+
+    private static (string Hash, string Text)? ReadShipping(Envelope envelope, PersonalData personal) =>
+        envelope.Properties.Value("shipping_address") is { ValueKind: JsonValueKind.String }
+        && Text(envelope.Properties.Lenient, "shipping_address") is { } text
+        && (personal.NormalizedAddress(text) ?? personal.Address(text)?.Hash) is { } hash
+            ? (hash, text)
+            : null;
 
     private static string? Join(string separator, Fields fields, params string[] names) =>
         CleanText.Clean(string.Join(separator, names.Select(name => Text(fields, name)).OfType<string>()));

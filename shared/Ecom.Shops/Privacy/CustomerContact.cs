@@ -17,6 +17,11 @@ public sealed record CustomerContact(
     IReadOnlyList<string> Typed,
     string? Error)
 {
+    /// <summary>
+    /// The customer's shipping addresses, by the hash that a payment to each has. Null unless they were asked for.
+    /// </summary>
+    public IReadOnlyDictionary<string, string>? ShippingAddresses { get; init; }
+
     /// <summary>Leaves the details out, so that no log gets them.</summary>
     public override string ToString() => nameof(CustomerContact);
 }

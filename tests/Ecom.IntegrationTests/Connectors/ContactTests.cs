@@ -78,6 +78,25 @@ public sealed class ContactTests(ConnectorFixture fixture) : ConnectorTest<Shopi
     }
 
     [Fact]
+    public async Task The_shipping_address_of_a_payment_is_returned_on_request_and_exported()
+    {
+        await SetAsync("storeContacts", true);
+        var properties = new { payment_id = $"pay{Id}", amount = 9, shipping_address = "Kade 3, Amsterdam" };
+        await PostAsync("/v1/track", new { @event = "Payment Attempted", userId = $"{Id}", properties });
+
+        string[] customerIds = [$"{Id}"];
+        var usual = await PostAsync("/v1/customers/contacts", new { customerIds });
+        var asked = await PostAsync("/v1/customers/contacts", new { customerIds, shippingAddresses = true });
+        var export = await ReadAsync($"/v1/customers/{Id}/export");
+        await SetAsync("storeContacts", false);
+
+        var hash = $"{export["events"]![0]!["body"]!["normalizedShippingAddressHash"]}";
+        Assert.Equal("[]", usual);
+        Assert.Equal(properties.shipping_address, $"{JsonNode.Parse(asked)![0]!["shippingAddresses"]![hash]}");
+        Assert.Equal(properties.shipping_address, $"{export["contact"]!["shippingAddresses"]![hash]}");
+    }
+
+    [Fact]
     public async Task Links_come_from_the_connector_or_a_template_and_an_erasure_forgets_the_vendors_id()
     {
         await Connector.ChangeAsync(new { Mock.Url });
