@@ -23,12 +23,22 @@ internal sealed class CustomerContacts(ServiceApi api, CurrentUser user)
         return Array.Find(await (_lookup ??= LookUpAsync()), contact => contact.CustomerId == id);
     }
 
+    /// <summary>Returns the details together with the shipping addresses of the customer's payments.</summary>
+    public async Task<CustomerContact?> FindBuyerAsync(string id) => user.Can(Access.Contacts)
+        ? (await ReadAsync(new { customerIds = new[] { id }, shippingAddresses = true })).FirstOrDefault()
+        : null;
+
     private async Task<CustomerContact[]> LookUpAsync()
     {
         await Task.Yield();
         var body = new { customerIds = _wanted.ToArray() };
         _wanted.Clear();
         _lookup = null;
+        return await ReadAsync(body);
+    }
+
+    private async Task<CustomerContact[]> ReadAsync(object body)
+    {
         try
         {
             return await api.Ingestion($"v1/customers/contacts").QueryAsync<CustomerContact[]>(body, default);

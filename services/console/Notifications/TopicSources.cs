@@ -89,7 +89,7 @@ internal sealed class TopicSources(
         return [.. critical.UnionBy(overdue, one => one.CaseId).Select(one => new Finding(
             one.CaseId.ToString(),
             $"Fraud case {one.Position} is {(one.Severity == FraudSeverity.Critical ? "critical" : "overdue")}",
-            "/fraud",
+            Links.Case(one.CaseId),
             $"It has {Format.Count(one.Payments, "payment")}, with {format.Money(one.Amount ?? 0)} at risk.",
             $"Its deadline is {format.Time(one.DueAt)}."))];
     }

@@ -13,6 +13,7 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 public sealed class ContactPageTests(DemoShop shop)
 {
     private const string Name = "=1+1 <b>Bold</b> Findable";
+    private const string Shipping = "Kade 3, 1011 AB Amsterdam";
 
     [Fact]
     public async Task A_case_leads_with_the_buyer_the_goods_and_the_banks_checks()
@@ -22,7 +23,7 @@ public sealed class ContactPageTests(DemoShop shop)
         await api.PutAsync("ingestion", "/v1/shop", settings.With("orderUrl", "https://shop.example/orders/{id}"));
         var traits = new { name = "Maya Holt", email = $"{id}@example.com", address = "14 Mill Lane, York YO1 7HH" };
         var products = new[] { new { product_id = "p-0001", price = 240, quantity = 2 } };
-        var properties = new { order_id = id, shipping = 9, products };
+        var properties = new { order_id = id, shipping = 9, products, shipping_address = Shipping };
         await api.PostAsync(
             "ingestion",
             "/v1/track",
@@ -31,13 +32,14 @@ public sealed class ContactPageTests(DemoShop shop)
             {"paymentId": "{{id}}", "orderId": "{{id}}", "email": "{{traits.email}}", "amount": 48900,
              "currency": "GBP", "cardFingerprint": "{{id}}", "cardScheme": "visa", "cardCountry": "US",
              "billingAddress": "{{traits.address}}", "billingCountry": "GB", "ipCountry": "BR",
-             "shippingAddress": "Kade 3, 1011 AB Amsterdam", "shippingCountry": "NL",
+             "shippingAddress": "{{Shipping}}", "shippingCountry": "NL",
              "avsResult": "mismatch", "cvcResult": "match", "threeDsResult": "failed", "succeeded": true}
             """));
         var page = $"/fraud/cases/{(await api.GetAsync("fraud", $"/v1/alerts/{held["alertId"]}"))["caseId"]}";
 
         await using var tab = await shop.OpenAsync(Roles.Admin, page);
         await tab.SeeAsync(traits.address, tab.Card("Buyer"));
+        await tab.SeeAsync(Shipping, tab.Card("Buyer"));
         await tab.SeeAsync("Not to the billing address", tab.Card("Buyer"));
         await tab.SeeAsync("£480.00", tab.Card("Goods"));
         await tab.SeeAsync("Mismatch", tab.Card("Card and bank checks"));
@@ -48,6 +50,7 @@ public sealed class ContactPageTests(DemoShop shop)
         await using var analyst = await shop.OpenAsync(Roles.Fraud, page);
         await analyst.SeeAsync("£480.00", analyst.Card("Goods"));
         await Assertions.Expect(analyst.Card("Buyer")).Not.ToContainTextAsync(traits.name);
+        await Assertions.Expect(analyst.Card("Buyer")).Not.ToContainTextAsync(Shipping);
     }
 
     [Fact]

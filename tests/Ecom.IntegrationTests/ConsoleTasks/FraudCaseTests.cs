@@ -18,6 +18,7 @@ public sealed class FraudCaseTests(DemoShop shop)
         var ring = await PlantedRing.CreateAsync(shop);
         var link = tab.Page.Locator($"a[href^='{ring.CasePage}']");
         await Expect(link).ToHaveTextAsync("Ring of 6 customers");
+        await tab.SeeAsync($"Case {(await Analyst.GetAsync("fraud", ring.CasePath))["position"]} ·");
         await tab.CheckLayoutAsync("fraud-queue");
 
         await link.ClickAsync();
@@ -152,20 +153,21 @@ public sealed class FraudCaseTests(DemoShop shop)
     }
 
     [Fact]
-    public async Task The_card_of_a_payment_is_added_to_a_list()
+    public async Task The_address_of_a_payment_is_blocked_until_a_day_without_a_list_being_prepared()
     {
-        var name = (await PlantedRing.CreateAsync(shop)).Name;
-        await Analyst.PostAsync("fraud", "/v1/lists", new { name, entity = "card", description = "Stolen cards" });
-        await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/payments/{name}%2Fpay-6");
+        var (paymentId, year) = (DemoShop.NewId("listed"), TimeProvider.System.GetUtcNow().Year + 1);
+        var email = $"{paymentId}@example.com";
+        await Analyst.PostAsync("fraud", "/v1/assess", new { paymentId, email, amount = 900, currency = "GBP" });
+        await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/payments/{paymentId}");
 
         await tab.Button("Add to list").ClickAsync();
-        await tab.Dialog.Locator("select").SelectOptionAsync(name);
+        await tab.Dialog.Locator("select").SelectOptionAsync("blocked_emails");
         await tab.FillAsync("Reason", "Reported stolen", tab.Dialog);
+        await tab.Dialog.GetByLabel("Expires").FillAsync($"{year}-06-15");
         await tab.SubmitAsync();
 
-        var decision = await Analyst.GetAsync("fraud", $"/v1/decisions/{name}%2Fpay-6");
-        var entries = await Analyst.GetAsync("fraud", $"/v1/lists/{name}/entries");
-        Assert.Equal((string?)decision["texts"]!["card"], (string?)entries["items"]![0]!["value"]);
+        var found = await Analyst.PostAsync("fraud", "/v1/lists/blocked_emails/search", new { text = email });
+        Assert.StartsWith($"{year}-06-1", $"{found["items"]![0]!["expiresAt"]}", StringComparison.Ordinal);
     }
 
     [Fact]
@@ -173,6 +175,7 @@ public sealed class FraudCaseTests(DemoShop shop)
     {
         var ring = await PlantedRing.CreateAsync(shop);
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/results");
+        await tab.SeeAsync("%", tab.Card("Chargebacks by month"));
         await tab.CheckLayoutAsync("fraud-results");
 
         await tab.Row("List ring_block").GetByRole(AriaRole.Link).Last.ClickAsync();

@@ -18,13 +18,16 @@ public sealed class SearchTests(DemoShop shop)
         await server.PostAsync(
             "ingestion", "/v1/identify", new { userId = id, traits = new { email = $"{id}@x.example" } });
         await shop.WithKey("checkout").PostAsync(
-            "fraud", "/v1/assess", new { paymentId = id, amount = 1234, currency = "GBP" });
+            "fraud", "/v1/assess", new { paymentId = id, amount = 1234, currency = "GBP", email = $"{id}@y.example" });
         var first = (await shop.As(Roles.Fraud).GetAsync("fraud", "/v1/cases"))["items"]![0]!;
         var (caseId, number) = ($"{first["caseId"]}", $"{first["position"]}");
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/search");
 
         await SearchAsync(tab, $"{id}@X.example");
         await tab.SeeAsync(id, tab.Card("Customers"));
+
+        await SearchAsync(tab, $"{id}@Y.example");
+        await tab.SeeAsync("£12.34", tab.Card("Payments"));
 
         await SearchAsync(tab, id);
         await tab.SeeAsync("Walnut Tray", tab.Card("Products"));

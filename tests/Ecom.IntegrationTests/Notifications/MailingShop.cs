@@ -13,7 +13,11 @@ public sealed class MailingShop() : TestShop(NewId("mail"), keptFolder: null)
     protected override Task StartAsync()
     {
         Mail.Start();
-        return Services.StartAsync([.. Settings, .. Mail.GetSettings(), new("Console:Webhooks:AllowLoopback", "true")]);
+        return Services.StartAsync(
+        [
+            .. Settings, .. Mail.GetSettings(), new("Console:Webhooks:AllowLoopback", "true"),
+            new("Console:PublicUrl", "http://console.shop.example"),
+        ]);
     }
 
     protected override async Task RemoveAsync()

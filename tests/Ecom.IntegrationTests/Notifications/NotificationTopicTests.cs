@@ -89,6 +89,7 @@ public sealed class NotificationTopicTests(MailingShop shop) : IClassFixture<Mai
         var mail = await WaitForAsync(Roles.Fraud, "Fraud case");
         Assert.EndsWith("is critical, and 1 more", mail.Subject);
         Assert.Contains("is overdue", mail.TextBody);
+        Assert.Contains("/fraud/cases/", mail.TextBody);
         Assert.DoesNotContain("zoe", mail.Subject + mail.TextBody);
     }
 

@@ -58,7 +58,7 @@ internal static class CaseText
 
     public static string? NameOutcome(string? outcome, string? by = null) => (outcome, by) switch
     {
-        ("false_positive", Bank) => "Released after bank checks",
+        ("false_positive", Bank) => "Released after the bank's result",
         ("inconclusive", Bank) => "Declined by the bank",
         _ => Outcomes.FirstOrDefault(one => one.Value == outcome).Text,
     };
