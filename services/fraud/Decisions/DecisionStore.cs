@@ -62,7 +62,9 @@ internal sealed class DecisionStore(
         // Both were pending if both were assessed before either got its first result.
         const string Twins = $"""
             select twin.payment_id from decisions d
-            cross join lateral (select * from decisions where order_id = d.order_id offset 0) twin
+            cross join lateral (
+                select payment_id, amount, currency, decision, reporters, revisions, attempted_at, decided_at
+                from decisions where order_id = d.order_id offset 0) twin
             where d.payment_id = @paymentId and cardinality(d.reporters) > 1 and twin.payment_id <> d.payment_id
                 and (twin.amount, twin.currency) = (d.amount, d.currency) and twin.decision <> 'Block'
                 and coalesce(twin.reporters[1] = '{PaymentMatch.Checkout}', true)
