@@ -8,13 +8,20 @@ internal static class ListingApi
 {
     public static IReadOnlyList<(string Value, string Text)> Reasons { get; } =
     [
-        (ListingReasons.AddOn, "The checkout seems to add it"),
+        (ListingReasons.AddOn, "It seems to be an add-on, never ordered alone"),
         (ListingReasons.OrdersOnly, "Only orders name it"),
         (ListingReasons.Shop, "Your shop hides it"),
         (ListingReasons.Choice, "Your team has unlisted it"),
     ];
 
     public static string? Describe(string? reason) => Reasons.FirstOrDefault(one => one.Value == reason).Text;
+
+    public static string NameAction(CatalogueEntry product) =>
+        (product.Listed ? "Unlist" : "List") + (product.Group is null ? "" : " all variants");
+
+    /// <summary>Saves a choice for all variants, because a list would otherwise show another size.</summary>
+    public static Task SetListedAsync(this ServiceApi api, CatalogueEntry product, bool? listed) =>
+        api.SetListedAsync([product.Group ?? product.ProductId], listed);
 
     public static Task SetListedAsync(this ServiceApi api, string[] ids, bool? listed) =>
         api.Ingestion($"v1/listing").PostAsync(new { ids, listed });

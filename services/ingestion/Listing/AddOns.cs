@@ -19,6 +19,7 @@ internal sealed class AddOns
     private const int MaxSmallOrderItems = 3;
     private const double MaxAloneShare = 0.02;
     private const double MinViewsPerOrder = 0.25;
+    private const int MinViews = 5;
     private const int MinUnshippedOrders = 3;
     private const int MinUnviewedOrders = 10;
     private const int MinCheapOrders = 20;
@@ -119,7 +120,7 @@ internal sealed class AddOns
 
         public bool IsOrderedAlone => AloneOrders > MaxAloneShare * SmallOrders;
 
-        public bool IsViewed => TrackedOrders > 0 && Views >= MinViewsPerOrder * TrackedOrders;
+        public bool IsViewed => Views >= Math.Max(MinViews, MinViewsPerOrder * TrackedOrders);
 
         public bool IsCheap => Amount < MaxPriceShare * OrderAmount;
 

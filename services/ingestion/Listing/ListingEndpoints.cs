@@ -38,7 +38,7 @@ internal static class ListingEndpoints
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ListingRequest
 {
-    /// <summary>Up to 2,000 ids of products or groups. A group stands for its current variants.</summary>
+    /// <summary>Up to 2,000 ids of products or groups. A group stands for its variants, including later ones.</summary>
     public required string[] Ids { get; init; }
 
     /// <summary>Whether shoppers can find them. Null removes an earlier choice.</summary>

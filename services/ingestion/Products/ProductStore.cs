@@ -55,11 +55,17 @@ internal static class ProductStore
         var ids = changes.Select(change => change.Sent)
             .SelectMany(sent => (sent.Components ?? []).Select(part => part.ProductId).Append(sent.ProductId));
         var products = await LockAsync(connection, ids, cancellation);
+        var added = changes.Select(change => change.Sent).Where(sent => !products.ContainsKey(sent.ProductId));
+        var choices = await ReadGroupChoicesAsync(connection, added, cancellation);
         var modified = new HashSet<string>();
         foreach (var (index, sent, update) in changes)
         {
-            var stored = products.GetValueOrDefault(sent.ProductId)
-                ?? new ProductRow { ProductId = sent.ProductId, Name = sent.Name };
+            var stored = products.GetValueOrDefault(sent.ProductId) ?? new ProductRow
+            {
+                ProductId = sent.ProductId,
+                Name = sent.Name,
+                ListedChoice = choices.GetValueOrDefault(sent.Group ?? ""),
+            };
             var next = new ProductMerge(stored, sent, update).Apply();
             if (ProductRules.Check(next, products) is { } rejection)
             {
@@ -106,6 +112,20 @@ internal static class ProductStore
             Kind = nameof(ProductChanged),
             Message = row.ToMessage(cause.ReceivedAt, money),
         });
+    }
+
+    // A new variant takes the choice that a person has made for all others of its group.
+    private static async Task<Dictionary<string, bool?>> ReadGroupChoicesAsync(
+        NpgsqlConnection connection, IEnumerable<ProductChanged> added, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select group_id, bool_and(listed_choice) from products where group_id = any(@groups)
+            group by group_id having count(listed_choice) = count(*) and count(distinct listed_choice) = 1
+            """;
+
+        string[] groups = [.. added.Select(product => product.Group).OfType<string>().Distinct()];
+        return groups is [] ? []
+            : (await connection.QueryAsync<(string, bool?)>(Sql, new { groups }, cancellation)).ToDictionary();
     }
 
     private static Task SaveAsync(

@@ -64,13 +64,9 @@ internal static class Reasons
             _ => new(ReasonKind.Popular),
         };
 
-    // Without categories, only their texts can show that two products are alike.
-    private static bool IsSubstitute(in Candidate candidate) => candidate.Because is { } other
-        && (GetCategory(other), GetCategory(candidate.Product)) switch
-        {
-            (0, _) or (_, 0) => !candidate.IsFromEvents,
-            var (first, second) => first == second,
-        };
+    private static bool IsSubstitute(in Candidate candidate) =>
+        candidate.Because is { } other && GetCategory(other) is not 0 and var category
+        && category == GetCategory(candidate.Product);
 
     // Some shops send the category only with the parent, and others only with its variants.
     private static int GetCategory(Product product) =>

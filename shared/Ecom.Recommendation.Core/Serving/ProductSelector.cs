@@ -150,7 +150,7 @@ internal sealed partial class ProductSelector(
             var owner = request.Rules.FindAccessoryOwner(matches[places[at]], request.Page, catalogue, isKnown, now);
             if (owner is not null && item.Source != ListSource.BoughtTogether)
             {
-                (item.Reason, item.Because) = (ReasonKind.GoesWith, owner);
+                (item.Reason, item.Because) = (ReasonKind.GoesWith, owner.Group);
             }
 
             places[at] = all[places[at]];

@@ -46,7 +46,8 @@ public sealed class ListingTests(IngestionFixture ingestion)
 
         Assert.Equal(400, (await ChooseAsync("""{"ids": ["coat", "nothing"], "listed": null}""")).Status);
         await ChooseAsync("""{"ids": ["cover"], "listed": null}""");
-        Assert.Equal("coat-m choice", await ListUnlistedAsync(service));
+        await PutAsync(service, "coat-l", """{"name": "Coat L", "group": "coat"}""");
+        Assert.Equal("coat-m choice, coat-l choice", await ListUnlistedAsync(service));
 
         Task<Reply> ChooseAsync(string json) => IngestionFixture.SendAsync(service, "/v1/listing", json, "ops");
     }

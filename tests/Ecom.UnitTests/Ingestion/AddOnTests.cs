@@ -45,6 +45,10 @@ public sealed class AddOnTests
     }
 
     [Fact]
+    public void Views_after_the_last_order_count_too() => Assert.False(
+        Evaluate(_extra with { RequiresShipping = false }, Orders(6), [new("extra", 6, _start.AddYears(1))]));
+
+    [Fact]
     public void In_a_shop_of_downloads_nothing_follows_from_shipping() => Assert.Null(
         Evaluate(_extra with { RequiresShipping = false }, Orders(30, price: 40), coatsAreShipped: false));
 
