@@ -8,6 +8,7 @@ internal sealed class BlendSearch(
     Action<string> report,
     CancellationToken cancellation)
 {
+    private const int MaxLeaders = 4;
     private const double MaxContentLoss = 0.005;
 
     // The content model's weights to try, relative to the largest weight. The last is its minimum.
@@ -68,19 +69,31 @@ internal sealed class BlendSearch(
         return _recencies.MaxBy(recency => users.WithRecency(recency).Ndcg(model, options.Threads, cancellation));
     }
 
+    // Every method is fitted once. Those that lead then share the budget, and the next ones get what they leave.
     private IEnumerable<TunedMethod> TuneMethods(SearchPlan plan)
     {
-        // The blend gets a fifth. Budget that a fast method leaves unused is shared by the remaining ones.
-        var left = (0.8 * _budget) - plan.Tuned.Sum(plan.GetReserve);
-        foreach (var (at, method) in plan.Tuned.Index())
+        var users = Sample(options.MaxUsers);
+        var searches = plan.Tuned
+            .Select(method => new ParameterSearch(method.Space, _models, _shape, users, options, _stop, cancellation))
+            .Select(search => (Search: search, First: search.Tune(budget: 0)))
+            .OrderByDescending(one => one.First.Ndcg).ToArray();
+
+        // The blend gets a fifth.
+        var left = (0.8 * _budget) - searches.Sum(one => ToOperations(one.First.Work));
+        foreach (var leaders in searches.Chunk(MaxLeaders))
         {
-            var tuned = new ParameterSearch(_models, _shape, Sample(options.MaxUsers), options, _stop, cancellation)
-                .Tune(method.Space, plan.GetReserve(method) + (left / (plan.Tuned.Count - at)));
-            left += plan.GetReserve(method) - (tuned.Work.TotalSeconds * TrainingCost.ReferenceSpeed);
-            report($"{tuned.Config}: NDCG@20 {tuned.Ndcg:F4}, {tuned.Tried} settings, "
-                + $"{tuned.Work.TotalSeconds:F1} s of work");
-            yield return tuned;
+            // The quickest comes first, so that the slower ones get what it leaves.
+            foreach (var (at, (search, first)) in leaders.OrderBy(one => one.First.Work).Index())
+            {
+                var tuned = search.Tune(ToOperations(first.Work) + (left / (leaders.Length - at)));
+                left -= ToOperations(tuned.Work - first.Work);
+                report($"{tuned.Config}: NDCG@20 {tuned.Ndcg:F4}, {tuned.Tried} settings, "
+                    + $"{tuned.Work.TotalSeconds:F1} s of work");
+                yield return tuned;
+            }
         }
+
+        static double ToOperations(TimeSpan work) => work.TotalSeconds * TrainingCost.ReferenceSpeed;
     }
 
     private (float[] Weights, double Ndcg) LearnWeights(MethodConfig[] configs)

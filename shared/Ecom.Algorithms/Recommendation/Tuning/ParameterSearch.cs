@@ -16,6 +16,7 @@ public sealed record TunedMethod(MethodConfig Config, double Ndcg, int Tried, Ti
 /// than measured cost, so the search is the same on any machine unless the caller stops it.
 /// </remarks>
 internal sealed class ParameterSearch(
+    SearchSpace space,
     FittedModels models,
     DataShape shape,
     HeldOut heldOut,
@@ -26,14 +27,14 @@ internal sealed class ParameterSearch(
     private readonly Dictionary<string, double> _known = [];
     private double _work;
 
-    /// <param name="space">The search space.</param>
     /// <param name="budget">
-    /// The budget in operations; see <see cref="TrainingCost"/>. The first setting is always tried.
+    /// The budget in operations, including those of earlier calls; see <see cref="TrainingCost"/>. The first setting is
+    /// always tried.
     /// </param>
-    public TunedMethod Tune(SearchSpace space, double budget)
+    public TunedMethod Tune(double budget)
     {
         var places = space.Parameters.Select(parameter => Array.IndexOf(parameter.Values, parameter.Start)).ToArray();
-        var best = Measure(space, places);
+        var best = Measure(places);
         for (var improved = true; improved;)
         {
             improved = false;
@@ -41,7 +42,7 @@ internal sealed class ParameterSearch(
             {
                 foreach (var step in new[] { 1, -1 })
                 {
-                    while (TryStep(space, places, parameter, step, best, budget) is { } better)
+                    while (TryStep(places, parameter, step, best, budget) is { } better)
                     {
                         best = better;
                         improved = true;
@@ -63,8 +64,7 @@ internal sealed class ParameterSearch(
             space.Start.With(parameter.Name, value), shape, Math.Min(maxUsers, shape.Users))));
 
     // Moves one parameter and returns the improved value, or restores the parameter and returns null.
-    private double? TryStep(
-        SearchSpace space, int[] places, int parameter, int step, double best, double budget)
+    private double? TryStep(int[] places, int parameter, int step, double best, double budget)
     {
         var place = places[parameter] + step;
         if (place < 0 || place >= space.Parameters[parameter].Values.Length)
@@ -75,7 +75,7 @@ internal sealed class ParameterSearch(
         places[parameter] = place;
         if (!stop.ShouldStop && _work + EstimateWork(space.CreateConfig(places)) <= budget
             && space.CreateConfig(places).EstimateFit(shape).Bytes <= options.MaxBytes
-            && Measure(space, places) is var value && value > best)
+            && Measure(places) is var value && value > best)
         {
             return value;
         }
@@ -84,7 +84,7 @@ internal sealed class ParameterSearch(
         return null;
     }
 
-    private double Measure(SearchSpace space, int[] places)
+    private double Measure(int[] places)
     {
         var config = space.CreateConfig(places);
         var name = config.ToString();

@@ -1,10 +1,10 @@
 namespace Ecom.Algorithms.Recommendation.Tuning;
 
-/// <summary>The default pipeline: tunes every method that fits, then blends them, on held-out data.</summary>
+/// <summary>The default pipeline: tries every method that fits, then blends them, on held-out data.</summary>
 /// <remarks>
-/// Each registered method is tuned separately within its share of the budget. The best configurations and their
-/// variants become members of a blend. Its weights are learned, and members with weight 0 are dropped. Test data is
-/// never used here.
+/// Each registered method is fitted once, and the budget for tuning goes first to those that lead. The best
+/// configurations and their variants become members of a blend. Its weights are learned, and members with weight 0 are
+/// dropped. Test data is never used here.
 /// </remarks>
 public static class RecommenderTuning
 {

@@ -39,8 +39,8 @@ internal sealed class SearchPlan
 
     public Dictionary<string, string> Skipped { get; } = [];
 
-    /// <summary>Returns the operations that are set aside for the first fit of an optional method.</summary>
-    public double GetReserve(RecommenderMethod method) =>
+    // The operations that are set aside for the first fit of an optional method.
+    private double GetReserve(RecommenderMethod method) =>
         method.Role is BlendRole.Optional or BlendRole.Extended ? method.Space.Start.EstimateFit(_shape).Operations : 0;
 
     private RecommenderMethod Reduce(RecommenderMethod method) => method.Reductions.Aggregate(

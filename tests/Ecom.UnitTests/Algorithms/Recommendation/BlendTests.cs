@@ -132,6 +132,26 @@ public sealed class BlendTests
     }
 
     [Fact]
+    public void The_methods_that_lead_after_one_fit_get_the_budget_first()
+    {
+        var (known, wanted) = Split(SampleShops.TwoTastes(2));
+        var data = TrainingSet.Create(known, SampleShops.Ids(20));
+        var (validation, reports) = (ValidationSet.Create(data, wanted), new List<string>());
+        var options = new TuningOptions { Budget = TimeSpan.FromSeconds(0.02), Threads = 1 };
+
+        var first = RecommenderTuning.Tune(data, validation, options with { Budget = TimeSpan.Zero }).Single
+            .ToDictionary(single => single.Config.Kind, single => single.Ndcg);
+        RecommenderTuning.Tune(data, validation, options, reports.Add);
+
+        double[] inOrder =
+        [
+            .. reports.Where(text => text.EndsWith("of work", StringComparison.Ordinal))
+                .Select(text => first[text.Split(' ')[0]]),
+        ];
+        Assert.True(inOrder[..4].Min() >= inOrder[4..].Max(), string.Join('\n', reports));
+    }
+
+    [Fact]
     public void The_predicted_cost_grows_with_the_data_and_omits_models_that_exceed_memory()
     {
         var small = new DataShape
