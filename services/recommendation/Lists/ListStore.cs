@@ -101,6 +101,13 @@ internal sealed partial class ListStore(
     public Task WriteStatesAsync(IEnumerable<VisitorValue> states) =>
         WriteIfNewerAsync(states.Select(state => (StateKey(state.Visitor), state)));
 
+    /// <summary>Reads the similar products of a generation. A missing list is null.</summary>
+    public async Task<byte[]?[]> ReadSimilarAsync(long generation, IEnumerable<string> products)
+    {
+        var reads = products.Select(product => redis.GetDatabase().StringGetAsync(SimilarKey(generation, product)));
+        return Array.ConvertAll(await Task.WhenAll(reads), value => (byte[]?)value);
+    }
+
     public Task WriteSimilarAsync(long generation, IReadOnlyCollection<(string Product, byte[] List)> lists) =>
         WriteAsync([.. lists.Select(list => ((RedisKey)SimilarKey(generation, list.Product), list.List))]);
 

@@ -13,10 +13,10 @@ internal static class ModelLoader
     {
         await using var stream = await artefacts.OpenAsync(
             generation.ArtefactPath, generation.ArtefactSha256, cancellation);
-        return new ModelWithIds(
-            RecommenderFormat.Read(stream),
-            generation.EventWeights is { } weights
-                ? JsonSerializer.Deserialize<Dictionary<string, double>>(weights)
-                : null);
+        var model = RecommenderFormat.Read(stream);
+        var eventWeights = generation.EventWeights is { } weights
+            ? JsonSerializer.Deserialize<Dictionary<string, double>>(weights)
+            : null;
+        return new ModelWithIds(model, eventWeights) { Mix = ShopMix.Read(stream, model.ItemIds.Count) };
     }
 }

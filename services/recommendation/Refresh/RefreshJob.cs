@@ -144,7 +144,7 @@ internal sealed partial class RefreshJob(
             return;
         }
 
-        await WriteSimilarListsAsync(requested.Number, model, cancellation);
+        await WriteSimilarListsAsync(requested, model, cancellation);
         if (!await generations.SaveProgressAsync(
                 written with { CustomerCursor = string.Empty, Products = model.ProductIds.Count }, cancellation)
             || await ReadEpochAsync() != requested.Epoch
@@ -209,15 +209,23 @@ internal sealed partial class RefreshJob(
         return null;
     }
 
-    private async Task WriteSimilarListsAsync(long generation, ModelWithIds model, CancellationToken cancellation)
+    // Similar products depend only on the model and on the length of a list, which stands in for its sequence number.
+    // So the served lists of the same model are copied, which saves scoring every product against every other.
+    private async Task WriteSimilarListsAsync(Generation requested, ModelWithIds model, CancellationToken cancellation)
     {
-        foreach (var chunk in Enumerable.Range(0, model.ProductIds.Count).Chunk(BatchSize))
+        var length = options.Value.SimilarLength;
+        var served = await generations.ReadCurrentAsync(cancellation);
+        var isSame = (served?.ArtefactSha256, served?.Epoch) == (requested.ArtefactSha256, requested.Epoch);
+        foreach (var ids in model.ProductIds.Chunk(BatchSize))
         {
             cancellation.ThrowIfCancellationRequested();
-            await lists.WriteSimilarAsync(generation, [.. chunk.Select(index => (
-                model.ProductIds[index],
-                CompactList.Encode(0, model.SimilarTo(index, options.Value.SimilarLength))))]);
+            var old = isSame ? await lists.ReadSimilarAsync(served!.Number, ids) : new byte[]?[ids.Length];
+            await lists.WriteSimilarAsync(requested.Number, [.. ids.Zip(old, (id, list) => (id, Reuse(id, list)))]);
         }
+
+        byte[] Reuse(string id, byte[]? list) => new CompactList(list).Sequence == length
+            ? list!
+            : CompactList.Encode(length, model.SimilarTo(model.GetPosition(id), length));
     }
 
     private async Task DropOldAsync(CancellationToken cancellation)

@@ -54,7 +54,17 @@ public sealed record ReplayRow
 
     /// <summary>One of ahead, level, behind and too-few (under 50 visitors).</summary>
     public required string Verdict { get; init; }
+
+    /// <summary>The same comparison in mean reciprocal rank. It is null in replays of earlier releases.</summary>
+    public ReplayComparison? Mrr { get; init; }
 }
+
+/// <summary>The served lists beside the baseline that is best in one measure.</summary>
+/// <param name="BestBaseline">The baseline with the highest value.</param>
+/// <param name="GainLow">The lower end of the 95 % interval of the lead over it.</param>
+/// <param name="GainHigh">The upper end of that interval.</param>
+/// <param name="Verdict">One of ahead, level, behind and too-few (under 50 visitors).</param>
+public sealed record ReplayComparison(string BestBaseline, double GainLow, double GainHigh, string Verdict);
 
 /// <summary>The quality of lists of ten products. Each figure is from 0 to 1.</summary>
 /// <param name="HitRate">The share of lists with a product that the visitor then viewed or bought.</param>

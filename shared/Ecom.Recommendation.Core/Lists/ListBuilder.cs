@@ -27,9 +27,7 @@ internal sealed class ListBuilder(ListSettings settings, Catalogue? catalogue = 
         var weighted = Weigh(history.Interactions, model);
         IEnumerable<string> bought = settings.ExcludeBought ? history.Bought : [];
         string[] excluded = [.. bought.Concat(history.Hidden).Select(id => GetModelId(id, model))];
-        var items = weighted.Length == 0
-            ? []
-            : model.Recommend(weighted, excluded, settings.ListLength, MaxFromHistory, HasReasons);
+        var items = model.Recommend(weighted, excluded, settings.ListLength, MaxFromHistory, HasReasons);
         return CompactList.Encode(sequence, items);
     }
 

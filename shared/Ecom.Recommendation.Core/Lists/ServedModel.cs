@@ -34,6 +34,9 @@ internal sealed class ModelWithIds
     /// <summary>The learnt weights of the event kinds (see ModelPromoted), or null if the model has none.</summary>
     public IReadOnlyDictionary<string, double>? LearntWeights { get; }
 
+    /// <summary>What the default placements add to the model's lists, or null if its trainer learns none.</summary>
+    public ShopMix? Mix { get; init; }
+
     /// <summary>Returns the position of a product, or -1 if the model does not know it.</summary>
     public int GetPosition(string productId) => _indexes.GetValueOrDefault(productId, -1);
 
@@ -51,6 +54,11 @@ internal sealed class ModelWithIds
         bool hasReasons = true)
     {
         var known = history.Where(one => _indexes.ContainsKey(one.Product)).ToArray();
+        if (known.Length == 0)
+        {
+            return [];
+        }
+
         var seen = Array.ConvertAll(known, one => _indexes[one.Product]);
         var weighted = History.Create(seen, Array.ConvertAll(known, one => one.Weight));
         var isSeen = _recommender.Best(weighted, count + seen.Length, GetIndexes(exclude))

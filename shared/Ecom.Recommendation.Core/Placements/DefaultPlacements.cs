@@ -18,6 +18,26 @@ internal static class DefaultPlacements
             ["trending"] = new() { Sources = ["trending"], Fallback = ["segment", "popular"], ExcludeBought = false },
         };
 
+    /// <summary>Returns whether a placement mixes the lists that it was built in with.</summary>
+    public static bool HasDefaultMix(Placement placement)
+    {
+        if (!placement.Mix || !All.TryGetValue(placement.Name, out var defaults) || !defaults.Mix
+            || defaults.Sources.Count != placement.Sources.Count)
+        {
+            return false;
+        }
+
+        for (var at = 0; at < defaults.Sources.Count; at++)
+        {
+            if (defaults.Sources[at] != PlacementSources.GetName(placement.Sources[at]))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
     private static PlacementSettings Mix(params string[] sources) =>
         new() { Sources = sources, Fallback = ["segment", "popular"], Mix = true, AllowRepeats = true };
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Placements;
@@ -49,28 +50,51 @@ internal sealed class PlacementReplay
     /// <summary>Replays all cases. Every run has the same ones, so that models can be compared in pairs.</summary>
     /// <param name="model">A model that was fitted before the cut, or null to serve without one.</param>
     /// <param name="eventWeights">The weights of the kinds of events that the model has learnt, or null.</param>
+    /// <param name="learnsMix">
+    /// Whether the default placements get plain counts and learn their weights. The model must have the shop's items.
+    /// </param>
     /// <param name="cancellation">Cancels the replay.</param>
     public ReplayResult Run(
-        IRecommender? model, IReadOnlyDictionary<string, double>? eventWeights, CancellationToken cancellation)
+        IRecommender? model,
+        IReadOnlyDictionary<string, double>? eventWeights,
+        bool learnsMix,
+        CancellationToken cancellation)
     {
-        var outcomes = new List<ReplayOutcome>();
-        _service.Promote(model is null ? null : new ModelWithIds(model, eventWeights));
+        var (outcomes, learners) = (new List<ReplayOutcome>(), new Dictionary<MixSituation, MixLearner>());
+        _service.Promote(model is null ? null : new(model, eventWeights) { Mix = learnsMix ? Counts : null });
         foreach (var period in _periods)
         {
             _service.Apply(period.Lists);
             foreach (var outcome in period.Outcomes)
             {
                 cancellation.ThrowIfCancellationRequested();
-                var (one, served) = (outcome.Case, _service.Recommend(outcome.Case));
+                var one = outcome.Case;
+                var served = _service.Recommend(one, FindLearner(one)?.Weights);
+                var anonymous = one with { History = [] };
                 var signedOut = !one.IsOrder ? null
                     : one.History is [] ? served
-                    : _service.Recommend(one with { History = [] });
+                    : _service.Recommend(anonymous, FindLearner(anonymous)?.Weights);
+                FindLearner(one)?.Add(one, served, weights => _service.Recommend(one, weights));
                 outcomes.Add(outcome with { Served = served, SignedOut = signedOut });
+            }
+
+            foreach (var learner in learners.Values)
+            {
+                learner.Update();
             }
         }
 
-        return new ReplayResult(_shop, _cut, outcomes);
+        var learnt = learners.Select(one => new LearntMix(one.Key, one.Value.Weights))
+            .Where(one => one.Weights != MixWeights.Default);
+        return new ReplayResult(_shop, _cut, outcomes) { Learnt = [.. learnt] };
+
+        MixLearner? FindLearner(ReplayCase one) =>
+            learnsMix && one is not { History: [], Anchors: [] } && DefaultPlacements.HasDefaultMix(one.Placement)
+                ? CollectionsMarshal.GetValueRefOrAddDefault(learners, _service.GetSituation(one), out _) ??= new()
+                : null;
     }
+
+    private ShopMix Counts => field ??= _shop.CountMix(_cut);
 
     // Lists such as new arrivals and trends state a fact. They don't try to predict the visitor's next product.
     public static bool IsPrediction(Placement placement) =>

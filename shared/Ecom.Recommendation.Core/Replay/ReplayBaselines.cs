@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Ecom.Recommendation.Lists;
+using Ecom.Algorithms.Recommendation;
 
 namespace Ecom.Recommendation.Replay;
 
@@ -7,21 +7,22 @@ namespace Ecom.Recommendation.Replay;
 internal sealed class ReplayBaselines
 {
     private const int MaxViews = 10;
-    private const int MaxUnitsPerProduct = 2_000;
+    private const int MaxPartners = 200;
 
     private readonly ReplayShop _shop;
-    private readonly Pairs _coViews;
-    private readonly Pairs _coPurchases;
+    private readonly PairCounts _nextViews;
+    private readonly PairCounts _coViews;
+    private readonly PairCounts _coPurchases;
     private readonly Dictionary<(bool IsOrder, int Days), int[]> _popular = [];
     private int _known;
 
     /// <summary>Counts pairs before the cut, where the model's knowledge ends too.</summary>
     public ReplayBaselines(ReplayShop shop, DateTimeOffset cut)
     {
-        var isPurchase = shop.Events.TakeWhile(one => one.At < cut).ToLookup(shop.IsPurchase);
         _shop = shop;
-        _coViews = new Pairs(isPurchase[false].GroupBy(one => (one.User, one.At.UtcDateTime.Date), one => one.Item));
-        _coPurchases = new Pairs(isPurchase[true].GroupBy(one => (one.User, one.At), one => one.Item));
+        _nextViews = shop.CountNextViews(cut, MaxPartners);
+        _coViews = shop.CountCoViews(cut, MaxPartners);
+        _coPurchases = shop.CountCoPurchases(cut, MaxPartners);
     }
 
     /// <summary>Brings the popular lists up to a time. Times must not decrease.</summary>
@@ -41,17 +42,20 @@ internal sealed class ReplayBaselines
         var lists = new Dictionary<string, IEnumerable<int>>
         {
             ["popular-1d"] = GetPopular(one.IsOrder, days: 1),
+            ["popular-7d"] = GetPopular(one.IsOrder, days: 7),
             ["popular-28d"] = [],
         };
         if (one.Task == "next-view")
         {
-            lists["co-views"] = _coViews.GetPartners(one.Anchors.Union(isPurchase[false]).Take(MaxViews));
-            lists["co-views-of-page"] = _coViews.GetPartners(one.Anchors.Union(isPurchase[false]).Take(1));
+            var viewed = one.Anchors.Union(isPurchase[false]).Take(MaxViews).ToArray();
+            lists["co-views"] = GetPartners(_coViews, viewed);
+            lists["co-views-of-page"] = GetPartners(_coViews, viewed.Take(1));
+            lists["next-views"] = GetPartners(_nextViews, viewed.Take(1));
         }
 
         if (one.Task == "rest-of-order")
         {
-            lists["co-purchases"] = _coPurchases.GetPartners(one.Anchors);
+            lists["co-purchases"] = GetPartners(_coPurchases, one.Anchors);
         }
 
         if (one.Task is "rest-of-order" or "next-order")
@@ -76,29 +80,11 @@ internal sealed class ReplayBaselines
                 .Where(one => _shop.IsPurchase(one) == isOrder).Select(one => one.Item)),
         ];
 
+    private static IEnumerable<int> GetPartners(PairCounts pairs, IEnumerable<int> items) => items
+        .SelectMany(item => pairs.GetPartners(item).ToArray().Zip(pairs.GetCounts(item).ToArray()))
+        .AggregateBy(pair => pair.First, 0f, (sum, pair) => sum + pair.Second)
+        .OrderByDescending(sum => sum.Value).Select(sum => sum.Key);
+
     private static IEnumerable<int> GetMostFrequent(IEnumerable<int> items) =>
         items.CountBy(item => item).OrderByDescending(count => count.Value).Select(count => count.Key);
-
-    // A unit is a basket, or what a visitor viewed on one day.
-    private sealed class Pairs(IEnumerable<IEnumerable<int>> units)
-    {
-        private const int MaxPartners = 200;
-
-        private readonly ILookup<int, int[]> _units = units.Select(unit => unit.Distinct().ToArray())
-            .Where(unit => unit.Length <= CoPurchaseLists.MaxBasketSize)
-            .SelectMany(unit => unit, (unit, item) => (unit, item)).ToLookup(one => one.item, one => one.unit);
-
-        private readonly Dictionary<int, KeyValuePair<int, int>[]> _partners = [];
-
-        public IEnumerable<int> GetPartners(IEnumerable<int> items) => items.SelectMany(Count)
-            .AggregateBy(pair => pair.Key, 0, (sum, pair) => sum + pair.Value)
-            .OrderByDescending(sum => sum.Value).Select(sum => sum.Key);
-
-        private KeyValuePair<int, int>[] Count(int item) =>
-            CollectionsMarshal.GetValueRefOrAddDefault(_partners, item, out _) ??=
-            [
-                .. _units[item].TakeLast(MaxUnitsPerProduct).SelectMany(unit => unit).Where(other => other != item)
-                    .CountBy(other => other).OrderByDescending(count => count.Value).Take(MaxPartners),
-            ];
-    }
 }

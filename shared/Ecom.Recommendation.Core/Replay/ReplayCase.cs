@@ -15,15 +15,18 @@ internal sealed record ReplayCase(
 {
     private const int MaxCart = 5;
 
-    private static readonly TimeSpan _visitTimeout = TimeSpan.FromMinutes(30);
+    public static TimeSpan VisitTimeout { get; } = TimeSpan.FromMinutes(30);
 
     public bool IsOrder => Task.EndsWith("order", StringComparison.Ordinal);
+
+    /// <summary>Returns the place of a list's first hit from 1, or 0 if there is none.</summary>
+    public int GetRank(int[] list) => list.AsSpan().IndexOfAny(Targets) + 1;
 
     /// <summary>Returns the requests before a view, for the placements that suit it.</summary>
     public static IEnumerable<ReplayCase> FromView(ReplayStep step, Placement[] placements)
     {
         var targets = GetItems(step.Events);
-        var hasPage = step.Before is [.., var last] && step.At - last.At <= _visitTimeout;
+        var hasPage = step.Before is [.., var last] && step.At - last.At <= VisitTimeout;
 
         // A page requests its list while its own view is still on the way.
         var beforePage = hasPage ? step.Before[..^1] : [];
@@ -49,7 +52,7 @@ internal sealed record ReplayCase(
     {
         var (known, visitStart) = (step.Before.Length, step.At);
         while (known > 0 && step.Before[known - 1] is var last && !shop.IsPurchase(last)
-            && visitStart - last.At <= _visitTimeout)
+            && visitStart - last.At <= VisitTimeout)
         {
             (known, visitStart) = (known - 1, last.At);
         }

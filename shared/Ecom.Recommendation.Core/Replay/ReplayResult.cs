@@ -1,4 +1,5 @@
 using Ecom.Api.Training;
+using Ecom.Recommendation.Lists;
 
 namespace Ecom.Recommendation.Replay;
 
@@ -13,6 +14,9 @@ internal sealed class ReplayResult(ReplayShop shop, DateTimeOffset cut, IReadOnl
         [.. outcomes.Where(one => one.Case is not { History: [], Anchors: [] })];
 
     public IReadOnlyList<ReplayOutcome> Outcomes => outcomes;
+
+    /// <summary>The weights that differ from the defaults at the end of the replay.</summary>
+    public IReadOnlyList<LearntMix> Learnt { get; init; } = [];
 
     /// <summary>Each visitor's mean NDCG over the cases that a model can influence, ordered by visitor.</summary>
     public double[] NdcgByVisitor => field ??=
@@ -64,47 +68,56 @@ internal sealed class ReplayResult(ReplayShop shop, DateTimeOffset cut, IReadOnl
         var served = Measure(cases, one => one.Served);
         var baselines = cases[0].Baselines.Keys
             .ToDictionary(name => name, name => Measure(cases, one => one.Baselines[name]));
-        var best = baselines.MaxBy(baseline => baseline.Value.HitRate).Key;
-        var gain = served.HitRate - baselines[best].HitRate;
-
-        // The cases of a visitor are not independent, so the error comes from each visitor's sum.
-        var residuals = cases.GroupBy(one => one.Case.Step.Visitor)
-            .Select(visitor => visitor.Sum(one => GetHit(one, one.Served) - GetHit(one, one.Baselines[best]) - gain))
-            .ToArray();
-        var margin = Z * Math.Sqrt(residuals.Sum(residual => residual * residual)) / cases.Length;
+        var hits = Compare(cases, baselines.MaxBy(baseline => baseline.Value.HitRate).Key, GetHit);
         return new ReplayRow
         {
             Placement = cases[0].Case.Placement.Name,
             Task = cases[0].Case.Task,
             Targets = targets,
             Cases = cases.Length,
-            Visitors = residuals.Length,
+            Visitors = cases.DistinctBy(one => one.Case.Step.Visitor).Count(),
             Served = served,
             SignedOut = cases[0].SignedOut is null ? null : Measure(cases, one => one.SignedOut!),
             Baselines = baselines,
-            BestBaseline = best,
-            GainLow = gain - margin,
-            GainHigh = gain + margin,
-            Verdict = residuals.Length < ReplayRow.MinVisitors ? "too-few"
-                : gain > margin ? "ahead"
-                : gain < -margin ? "behind"
-                : "level",
+            BestBaseline = hits.BestBaseline,
+            GainLow = hits.GainLow,
+            GainHigh = hits.GainHigh,
+            Verdict = hits.Verdict,
+            Mrr = Compare(cases, baselines.MaxBy(baseline => baseline.Value.Mrr).Key, GetReciprocalRank),
         };
+    }
+
+    private static ReplayComparison Compare(
+        ReplayOutcome[] cases, string baseline, Func<ReplayCase, int[], double> measure)
+    {
+        var gain = cases.Average(GetGain);
+
+        // The cases of a visitor are not independent, so the error comes from each visitor's sum.
+        var residuals = cases.GroupBy(one => one.Case.Step.Visitor)
+            .Select(visitor => visitor.Sum(one => GetGain(one) - gain)).ToArray();
+        var margin = Z * Math.Sqrt(residuals.Sum(residual => residual * residual)) / cases.Length;
+        var verdict = residuals.Length < ReplayRow.MinVisitors ? "too-few"
+            : gain > margin ? "ahead"
+            : gain < -margin ? "behind"
+            : "level";
+        return new(baseline, gain - margin, gain + margin, verdict);
+
+        double GetGain(ReplayOutcome one) => measure(one.Case, one.Served) - measure(one.Case, one.Baselines[baseline]);
     }
 
     private ReplayFigures Measure(ReplayOutcome[] cases, Func<ReplayOutcome, int[]> list)
     {
-        var ranks = cases.Select(one => GetRank(one, list(one))).DefaultIfEmpty().ToArray();
+        var ranks = cases.Select(one => one.Case.GetRank(list(one))).DefaultIfEmpty().ToArray();
         return new ReplayFigures(
             ranks.Average(Math.Sign),
             ranks.Average(rank => rank == 0 ? 0 : 1.0 / rank),
             (double)cases.SelectMany(list).Distinct().Count() / shop.ProductIds.Count);
     }
 
-    // The place of the first hit from 1, or 0 if there is none.
-    private static int GetRank(ReplayOutcome one, int[] list) => list.AsSpan().IndexOfAny(one.Case.Targets) + 1;
+    private static double GetHit(ReplayCase one, int[] list) => Math.Sign(one.GetRank(list));
 
-    private static int GetHit(ReplayOutcome one, int[] list) => Math.Sign(GetRank(one, list));
+    private static double GetReciprocalRank(ReplayCase one, int[] list) =>
+        one.GetRank(list) is > 0 and var rank ? 1.0 / rank : 0;
 
     private static double GetNdcg(ReplayOutcome one)
     {

@@ -8,6 +8,7 @@ using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Requests;
 using Ecom.Recommendation.Serving;
+using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Replay;
 
@@ -85,8 +86,11 @@ internal sealed class ReplayService
         _content.Update(_model, _cut);
     }
 
-    /// <summary>Returns the items of the response.</summary>
-    public int[] Recommend(ReplayCase one)
+    public MixSituation GetSituation(ReplayCase one) => new(
+        one.Placement.Name, new VisitorState(GetValues(one.History).State).Activity.IsBrowsing(one.Step.At));
+
+    /// <summary>Returns the items of the response. Weights replace those of the model's mix.</summary>
+    public int[] Recommend(ReplayCase one, MixWeights? weights = null)
     {
         var isCustomer = one.Step.Visitor >= _shop.FirstCustomer;
         var anchors = Array.ConvertAll(one.Anchors, item => _shop.ProductIds[item]);
@@ -108,6 +112,7 @@ internal sealed class ReplayService
 
         var candidates = Candidates.Begin(_catalogue.Count);
         var retrieval = _selector.CreateRetrieval(request, _model, GetValues(one.History), candidates, one.Step.At);
+        retrieval = retrieval with { TrialWeights = weights };
         var places = _selector.Select(request, retrieval, candidates, visitor: null, ranksPool: false).Places;
 
         // The catalogue has numbered the products in the order of the items.

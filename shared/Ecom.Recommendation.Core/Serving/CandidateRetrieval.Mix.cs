@@ -1,4 +1,5 @@
 using Ecom.Recommendation.Filters;
+using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Placements;
 
@@ -7,9 +8,6 @@ namespace Ecom.Recommendation.Serving;
 /// <content>Adds up the scores of a placement's sources, each relative to its best product.</content>
 internal readonly ref partial struct CandidateRetrieval
 {
-    // The weights were chosen by replaying the validation periods of two real shops. Results change little with them.
-    private const float PopularityWeight = 0.3f;
-
     // Turns the evenly falling scores of viewed products into ones that fall by a quarter with each view.
     private const float ViewSteepness = 20;
 
@@ -27,6 +25,12 @@ internal readonly ref partial struct CandidateRetrieval
     private void FromMix(PopularLists popular, int level, int enough, ProductFilter? filter)
     {
         var (first, sources) = (_candidates.Count, _request.Placement.Sources);
+        var mix = DefaultPlacements.HasDefaultMix(_request.Placement) ? _model?.Model.Mix : null;
+        var weights = TrialWeights ?? mix?.GetWeights(new(_request.Placement.Name, Activity.IsBrowsing(Now)))
+            ?? MixWeights.Default;
+
+        // The sum would bury what the main source interleaves, such as new products. So that comes last.
+        var (main, hasMain) = (_request.Placement.HasSeeds ? sources[0] : OwnSource, false);
         for (var at = 0; at < sources.Count; at++)
         {
             var (source, part) = (sources[at], _candidates.BeginPart());
@@ -36,32 +40,49 @@ internal readonly ref partial struct CandidateRetrieval
                 retrieval.FromList(source, popular, level: 0, enough, filter);
             }
 
+            hasMain |= source == main;
+            if (source != main)
+            {
+                retrieval.Interleave(source, first: 0, level: 0, filter);
+            }
+
             if (source == ListSource.BuyAgain)
             {
                 retrieval.FromRepeats(filter);
             }
 
-            Merge(part.Items, first, source);
+            Merge(part.Items, first, source, weights);
         }
 
         if (sources[0] == ListSource.Similar)
         {
-            FromSameKind(first, filter);
+            FromSameKind(first, filter, weights);
+        }
+
+        if (mix is not null)
+        {
+            FromPlainLists(mix, popular, weights, first, filter);
         }
 
         var mixed = _candidates.Items[first..];
         if (sources[0] == ListSource.BoughtTogether)
         {
-            LeadWithComplements(mixed);
+            LeadWithComplements(mixed, weights);
         }
         else if (sources[0] == ListSource.Similar)
         {
-            LeadWithRelated(mixed);
+            LeadWithRelated(mixed, weights);
         }
 
         foreach (ref var item in mixed)
         {
-            item.Relevance += PopularityWeight * MathF.Sqrt(popular.GetShare(item.Product));
+            item.Relevance += weights.Popular * MathF.Sqrt(popular.GetShare(item.Product));
+        }
+
+        if (hasMain)
+        {
+            Interleave(main, first, level: 0, filter);
+            mixed = _candidates.Items[first..];
         }
 
         var max = GetMaxRelevance(mixed);
@@ -72,7 +93,7 @@ internal readonly ref partial struct CandidateRetrieval
     }
 
     // The model links a rarely seen product with whatever its few visitors saw, so its attributes count too.
-    private void FromSameKind(int first, ProductFilter? filter)
+    private void FromSameKind(int first, ProductFilter? filter, MixWeights weights)
     {
         if (_request.Seeds is [var id] && Content?.Find(id) is { Group.Demand: > 0 and < MinDemand } seed
             && seed.Facts.Category != 0 && SimilarTo(id).Count > 0)
@@ -86,19 +107,19 @@ internal readonly ref partial struct CandidateRetrieval
                 item.Relevance *= item.Source == ListSource.Similar ? seed.Group.Demand / MinDemand : 1;
             }
 
-            Merge(part.Items, first, ListSource.Similar);
+            Merge(part.Items, first, ListSource.Similar, weights);
         }
     }
 
     // The visit has a say in a product's list, but the first place belongs to a product that goes with the page.
-    private static void LeadWithRelated(Span<Candidate> items)
+    private static void LeadWithRelated(Span<Candidate> items, MixWeights weights)
     {
         var (best, bestOther) = (-1, 0f);
         for (var at = 0; at < items.Length; at++)
         {
             if (items[at].Source is not (ListSource.Similar or ListSource.BoughtTogether))
             {
-                bestOther = Math.Max(bestOther, items[at].Relevance + PopularityWeight);
+                bestOther = Math.Max(bestOther, items[at].Relevance + weights.Popular);
             }
             else if (best < 0 || items[at].Relevance > items[best].Relevance)
             {
@@ -113,12 +134,19 @@ internal readonly ref partial struct CandidateRetrieval
     }
 
     // The source that contributes most gives the reason.
-    private void Merge(ReadOnlySpan<Candidate> part, int first, ListSource source)
+    private void Merge(ReadOnlySpan<Candidate> part, int first, ListSource source, MixWeights weights)
     {
         var (best, hasSeeds) = (GetMaxRelevance(part), _request.Placement.HasSeeds);
+        var factor = source switch
+        {
+            ListSource.BuyAgain => weights.Repeats,
+            ListSource.RecentlyViewed => weights.Viewed,
+            _ => 1,
+        };
         foreach (ref readonly var item in part)
         {
-            var (place, share) = (_candidates.IndexOf(item.Product), Weigh(source, item.Relevance, best, hasSeeds));
+            var place = _candidates.IndexOf(item.Product);
+            var share = factor * Weigh(source, item.Relevance, best, hasSeeds);
             if (place >= 0 && place < first)
             {
                 continue;
@@ -143,14 +171,14 @@ internal readonly ref partial struct CandidateRetrieval
         ListSource.BuyAgain when !hasSeeds && !Activity.IsBrowsing(Now) => 20 * relevance,
         ListSource.BuyAgain when source == _request.Placement.Sources[0] => 1.4f * MathF.Tanh(3 * relevance),
         ListSource.BuyAgain => MathF.Tanh((_request.Placement.Sources[0] == ListSource.Similar ? 2 : 3) * relevance),
-        ListSource.RecentlyViewed => 0.7f * MathF.Pow(relevance / best, ViewSteepness),
+        ListSource.RecentlyViewed => MathF.Pow(relevance / best, ViewSteepness),
         _ when source == _request.Placement.Sources[0] => relevance / best,
         ListSource.Personal or ListSource.Session => (hasSeeds ? 0.4f : 1) * relevance / best,
         _ => 0.5f * relevance / best,
     };
 
     // Moves the best complements ahead of everything else.
-    private void LeadWithComplements(Span<Candidate> items)
+    private void LeadWithComplements(Span<Candidate> items, MixWeights weights)
     {
         Span<int> categories = stackalloc int[_request.Seeds.Count];
         for (var at = 0; at < categories.Length; at++)
@@ -173,7 +201,7 @@ internal readonly ref partial struct CandidateRetrieval
 
             if (best >= 0 && items[best].Relevance >= (count + 1) * MinShareToLead * lead)
             {
-                items[best].Relevance += lead + PopularityWeight;
+                items[best].Relevance += lead + weights.Popular;
             }
         }
     }

@@ -19,6 +19,18 @@ internal readonly ref partial struct CandidateRetrieval
 
     private int MaxNewProducts => Math.Max(1, _request.Count / PlacesPerNewProduct);
 
+    private void Interleave(ListSource source, int first, int level, ProductFilter? filter)
+    {
+        if (source == OwnSource)
+        {
+            FromSignals(source, first, level, filter);
+        }
+        else if (source == ListSource.Similar)
+        {
+            FromNewNeighbours(first, level, filter);
+        }
+    }
+
     private void FromSignals(ListSource source, int first, int level, ProductFilter? filter)
     {
         if (Content is null || Activity.RecentCount + Activity.TermCount == 0)

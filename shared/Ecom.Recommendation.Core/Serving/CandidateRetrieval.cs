@@ -82,6 +82,11 @@ internal readonly ref partial struct CandidateRetrieval
     /// <summary>The popular products of the visitor's segment. Null yields no candidates.</summary>
     public SegmentList? Segment { get; init; }
 
+    /// <summary>Weights that a replay tries in place of those of the model's mix.</summary>
+    public MixWeights? TrialWeights { get; init; }
+
+    private ListSource OwnSource => _request.CustomerId is null ? ListSource.Session : ListSource.Personal;
+
     /// <summary>Adds candidates from the placement's lists until there are enough.</summary>
     /// <param name="popular">The lists shared by all visitors.</param>
     /// <param name="enough">The number of candidates after which no further list is read.</param>
@@ -97,7 +102,9 @@ internal readonly ref partial struct CandidateRetrieval
 
         for (var at = mixed; at < chain.Count && _candidates.Count < enough; at++)
         {
-            FromList(chain[at], popular, level: chain.Count - at + 1, enough, filter);
+            var (first, level) = (_candidates.Count, chain.Count - at + 1);
+            FromList(chain[at], popular, level, enough, filter);
+            Interleave(chain[at], first, level, filter);
         }
     }
 
@@ -105,11 +112,8 @@ internal readonly ref partial struct CandidateRetrieval
     {
         switch (source)
         {
-            case ListSource.Personal when _request.CustomerId is not null:
-                FromOwnList(ListSource.Personal, level, filter);
-                break;
-            case ListSource.Session when _request.CustomerId is null:
-                FromOwnList(ListSource.Session, level, filter);
+            case ListSource.Personal or ListSource.Session when source == OwnSource:
+                FromOwnList(source, level, filter);
                 break;
             case ListSource.Similar:
                 FromSimilar(level, filter);
@@ -154,7 +158,7 @@ internal readonly ref partial struct CandidateRetrieval
 
     private void FromOwnList(ListSource source, int level, ProductFilter? filter)
     {
-        var (first, scale) = (_candidates.Count, GetScale(_list));
+        var scale = GetScale(_list);
         for (var at = 0; at < _list.Count; at++)
         {
             var product = _model!.Products[_list.ProductAt(at)];
@@ -171,8 +175,6 @@ internal readonly ref partial struct CandidateRetrieval
             var reason = _list.ReasonAt(at);
             item.Because = reason < 0 ? null : _model.Products[reason];
         }
-
-        FromSignals(source, first, level, filter);
     }
 
     /// <summary>
@@ -200,7 +202,6 @@ internal readonly ref partial struct CandidateRetrieval
         }
 
         Rank(first, level);
-        FromNewNeighbours(first, level, filter);
     }
 
     private void FromCoPurchases(int level, ProductFilter? filter)

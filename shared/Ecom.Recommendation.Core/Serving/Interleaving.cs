@@ -3,7 +3,7 @@ using Ecom.Recommendation.Placements;
 
 namespace Ecom.Recommendation.Serving;
 
-/// <summary>The list that was retrieved last, with the relevance that a product needs for each position.</summary>
+/// <summary>The last list or mix, with the relevance that a product needs for each position.</summary>
 internal readonly ref struct Interleaving
 {
     /// <summary>The size of the buffer. Later positions are extrapolated.</summary>
@@ -18,18 +18,31 @@ internal readonly ref struct Interleaving
     public Interleaving(
         Candidates candidates, int first, ListSource source, int level, ProductFilter? filter, Span<float> buffer)
     {
-        var items = candidates.Items[first..];
-        (First, Count, Source, Level, Filter) = (first, items.Length, source, level, filter);
-        var shares = buffer[..Math.Min(items.Length, buffer.Length)];
-        var lowest = MaxShare;
-        for (var at = 0; at < shares.Length; at++)
+        (First, Source, Level, Filter, BestScore) = (first, source, level, filter, 1);
+        buffer.Clear();
+        foreach (ref readonly var item in candidates.Items[first..])
         {
-            // The lists of several seeds follow each other, so the relevance can rise again.
-            shares[at] = lowest = Math.Clamp(items[at].Relevance - level, 0, lowest);
+            // Likely repeats keep their places.
+            if (item.Source == ListSource.BuyAgain)
+            {
+                continue;
+            }
+
+            var (share, at) = (item.Relevance - level, Math.Min(Count++, buffer.Length));
+            BestScore = share > buffer[0] ? item.Score / share : BestScore;
+            while (at > 0 && buffer[at - 1] < share)
+            {
+                at--;
+            }
+
+            if (at < buffer.Length)
+            {
+                buffer[at..^1].CopyTo(buffer[(at + 1)..]);
+                buffer[at] = share;
+            }
         }
 
-        _shares = shares;
-        BestScore = shares is [> 0, ..] ? items[0].Score / shares[0] : 1;
+        _shares = buffer[..Math.Min(Count, buffer.Length)];
     }
 
     /// <summary>The index of the list's first candidate.</summary>

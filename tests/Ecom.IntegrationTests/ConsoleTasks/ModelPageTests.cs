@@ -185,16 +185,19 @@ public sealed class ModelPageTests(DemoShop shop)
                     "members": [{"kind": "ease", "parameters": {}}, {"kind": "next-item", "parameters": {}}]}}',
                 replay = jsonb_set(replay, '{rows}', jsonb_build_array(
                     replay #> '{rows,0}' || '{"targets": "all", "verdict": "behind", "bestBaseline": "co-views",
-                        "served": {"hitRate": 0.25}, "baselines": {"co-views": {"hitRate": 0.4}},
+                        "served": {"hitRate": 0.25, "mrr": 0.2},
+                        "baselines": {"co-views": {"hitRate": 0.4, "mrr": 0.1}},
+                        "mrr": {"bestBaseline": "co-views", "gainLow": 0.05, "gainHigh": 0.15, "verdict": "ahead"},
                         "gainLow": -0.2, "gainHigh": -0.1}',
-                    replay #> '{rows,0}' || '{"targets": "repeat", "verdict": "too-few"}'))
+                    replay #> '{rows,0}' || '{"targets": "repeat", "verdict": "too-few", "mrr": null}'))
             where model = 'recommendation' and version = 1
             """);
         await store.ExecuteNonQueryAsync();
         await tab.GoToAsync("/models/recommendation?version=1");
 
         await tab.SeeAsync("75.0%", tab.Row("Neural network"));
-        await Expect(rows.Locator("td")).ToContainTextAsync(["25.0%", "40.0%", "Ecom is worse"]);
+        await Expect(rows.Locator("td")).ToContainTextAsync(["25.0%", "40.0%", "Ecom is worse", "Ecom is better"]);
+        await tab.SeeAsync("Rank score 20.0%");
         await tab.SeeAsync("−20.0 to −10.0 points");
         await tab.Page.GetByText("All figures").ClickAsync();
         await tab.CheckLayoutAsync("replay");

@@ -5,6 +5,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Recommendation.Lists.Popular;
+using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Replay;
@@ -48,8 +49,8 @@ public sealed class DefaultPlacementTests : IAsyncLifetime
         await CountOrdersAsync();
 
         using var artefact = new MemoryStream(ModelServer.Fit(histories).Bytes);
-        var outcomes = new PlacementReplay(shop, _now, seed: 1).Run(RecommenderFormat.Read(artefact), null, default)
-            .Outcomes;
+        var outcomes = new PlacementReplay(shop, _now, seed: 1)
+            .Run(RecommenderFormat.Read(artefact), eventWeights: null, learnsMix: false, default).Outcomes;
 
         var sent = _now;
         foreach (var moment in outcomes.GroupBy(one => one.Case.Step.At))
@@ -160,6 +161,89 @@ public sealed class DefaultPlacementTests : IAsyncLifetime
         await _host.QueryAsync(
             "placement=product&productId=coat-new&anonymousId=camper",
             page => page.Products is ["coat-old", "tent-b", "tent-a", "teapot"]);
+    }
+
+    [Fact]
+    public async Task The_mix_that_comes_with_a_model_applies_until_the_shop_changes_the_lists()
+    {
+        // The model links the lamp with the desk, and the counts link it with the bulb.
+        await SendCatalogueAsync("bulb", "desk", "lamp", "shade");
+        var counts = PairCounts.InUnits(Enumerable.Repeat<int[]>([0, 2], 10), itemCount: 4, maxPartners: 5);
+        var mix = new ShopMix(NextViews: counts, CoPurchases: counts)
+        {
+            Learnt =
+            [
+                new(new("also-bought", IsBrowsing: false), new() { CoPurchases = 5 }),
+                new(new("home", IsBrowsing: true), new() { NextViews = 5 }),
+            ],
+        };
+        await ViewAsync("reader", "lamp", _now);
+        await _host.PromoteAsync(mix, ["lamp", "desk"], ["bulb", "shade"]);
+
+        await _host.QueryAsync("placement=home&anonymousId=reader", page => page.Products is ["bulb", "desk", ..]);
+        Assert.Equal("bulb", (await _host.QueryAsync("placement=also-bought&productId=lamp")).Products[0]);
+        Assert.Equal("desk", (await _host.QueryAsync("placement=product&productId=lamp")).Products[0]);
+
+        await _host.PlaceAsync("also-bought", DefaultPlacements.All["also-bought"] with { Count = 3 });
+        Assert.Equal("bulb", (await _host.QueryAsync("placement=also-bought&productId=lamp")).Products[0]);
+        await _host.PlaceAsync("also-bought", new PlacementSettings { Sources = ["similar"], Mix = true });
+        Assert.Equal("desk", (await _host.QueryAsync("placement=also-bought&productId=lamp")).Products[0]);
+    }
+
+    [Fact]
+    public async Task A_refresh_copies_the_similar_products_of_an_unchanged_model()
+    {
+        await SendCatalogueAsync("bulb", "desk", "lamp");
+        await _host.PromoteAsync(["lamp", "desk"], ["bulb", "desk"]);
+        var lists = _host.Service.Services.GetRequiredService<ListStore>();
+        var (length, computed) = (new ListSettings().SimilarLength, await lists.ReadSimilarAsync(1, ["bulb"]));
+
+        // No computation gives these lists, and the second is from a setting with another length.
+        var marked = CompactList.Encode(length, [new ModelItem(0, 42, -1)]);
+        await lists.WriteSimilarAsync(1, [("lamp", marked), ("bulb", CompactList.Encode(length + 1, []))]);
+        (await _host.Ops.PostAsync("/v1/generations", null)).EnsureSuccessStatusCode();
+        await JobCycle.RunAsync<RefreshJob>(_host.Service);
+
+        Assert.Equal([marked, computed[0]], await lists.ReadSimilarAsync(2, ["lamp", "bulb"]));
+    }
+
+    [Fact]
+    public async Task Any_interest_in_a_product_that_is_newer_than_the_model_takes_half_of_the_home_page()
+    {
+        string[] coats = [.. Enumerable.Range(0, 12).Select(number => $"coat-{number}")];
+        string[] teas = [.. Enumerable.Range(0, 6).Select(number => $"tea-{number}")];
+        await SendCatalogueAsync([.. coats, .. teas]);
+        await OrderAsync("bestsellers", daysAgo: 1, coats);
+        await _host.PromoteAsync(coats, coats, teas);
+        await SendCatalogueAsync("tea-new");
+        await CountOrdersAsync();
+
+        // The model knows nothing about half of the visitors, and takes the others for buyers of coats.
+        InteractionKind?[] kinds =
+        [
+            InteractionKind.ProductViewed, InteractionKind.ProductWished, InteractionKind.ProductAdded,
+            InteractionKind.ProductReviewed, null,
+        ];
+        foreach (var (kind, knowsCoats) in kinds.SelectMany(kind => new[] { (kind, false), (kind, true) }))
+        {
+            var visitor = $"{kind}-{knowsCoats}";
+            if (knowsCoats)
+            {
+                await ViewAsync(visitor, coats[0], _now.AddMinutes(-1));
+            }
+
+            await _host.PublishAsync(kind is { } known
+                ? new InteractionsRecorded
+                {
+                    Interactions = [RecommendationHost.Act(known, visitor, "tea-new", null, _now) with { Rating = 5 }],
+                }
+                : RecommendationHost.Order(null, visitor, _now, ("tea-new", 5)));
+            await _host.ConsumedAsync();
+            await _host.Service.Services.GetRequiredService<ListUpdater>().BuildAsync([$"a:{visitor}"], default);
+
+            var home = (await _host.QueryAsync($"placement=home&count=6&anonymousId={visitor}")).Products;
+            Assert.True(home.Count(teas.Contains) >= 3, $"{visitor}: {string.Join(' ', home)}");
+        }
     }
 
     // Customers order from ten products each, and browsers look around. The last of both are new after the cut.

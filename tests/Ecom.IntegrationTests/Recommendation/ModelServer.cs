@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Contracts.Models;
+using Ecom.Recommendation.Lists;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
@@ -34,9 +35,9 @@ internal sealed class ModelServer : IAsyncDisposable
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     /// <summary>Fits a neighbours model to the baskets and returns its promotion message.</summary>
-    public ModelPromoted Offer(int version, string[][] baskets)
+    public ModelPromoted Offer(int version, string[][] baskets, ShopMix? mix = null)
     {
-        var (sha, artefact) = Fit(baskets);
+        var (sha, artefact) = Fit(baskets, mix);
         Artefacts[sha] = artefact;
         return Promotion(version, sha);
     }
@@ -60,7 +61,7 @@ internal sealed class ModelServer : IAsyncDisposable
         return Promotion(version, sha) with { Model = "ratings", Trainer = "ratings" };
     }
 
-    public static (string Sha256, byte[] Bytes) Fit(string[][] baskets)
+    public static (string Sha256, byte[] Bytes) Fit(string[][] baskets, ShopMix? mix = null)
     {
         var ids = baskets.SelectMany(basket => basket).Distinct().Order().ToArray();
         var entries = baskets.Index().SelectMany(basket => basket.Item.Select(product =>
@@ -72,6 +73,7 @@ internal sealed class ModelServer : IAsyncDisposable
             new ItemNeighboursOptions { Weighting = NeighbourWeighting.Cosine });
         using var stream = new MemoryStream();
         model.Write(stream);
+        mix?.Write(stream);
         return (Convert.ToHexStringLower(SHA256.HashData(stream.ToArray())), stream.ToArray());
     }
 

@@ -120,11 +120,13 @@ internal sealed class RecommendationHost : IAsyncDisposable
     }
 
     /// <summary>Promotes a model fitted to these baskets, and waits until it is served.</summary>
-    public async Task PromoteAsync(params string[][] baskets)
+    public Task PromoteAsync(params string[][] baskets) => PromoteAsync(mix: null, baskets);
+
+    public async Task PromoteAsync(Ecom.Recommendation.Lists.ShopMix? mix, params string[][] baskets)
     {
         // An event that arrives together with a model reaches a list only after the visitor's next request.
         await ConsumedAsync();
-        await PublishAsync(_models!.Offer(version: 1, baskets));
+        await PublishAsync(_models!.Offer(version: 1, baskets, mix));
         await QueryAsync("placement=home", response => response.Model is not null);
     }
 

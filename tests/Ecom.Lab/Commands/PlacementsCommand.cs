@@ -85,8 +85,14 @@ internal static class PlacementsCommand
 
         var fitted = trainer?.FitBefore(history, cut, Environment.ProcessorCount, Log, cancellation);
         var shop = new ReplayShop { Events = history.Events, ProductIds = history.Products, Kinds = history.Kinds };
-        var report = new PlacementReplay(shop, cut, seed: 1)
-            .Run(fitted?.Model, fitted?.EventWeights, cancellation).Report;
+        var result = new PlacementReplay(shop, cut, seed: 1)
+            .Run(fitted?.Model, fitted?.EventWeights, trainer?.LearnsMix ?? false, cancellation);
+        foreach (var learnt in result.Learnt)
+        {
+            Log(learnt.Describe());
+        }
+
+        var report = result.Report;
         Print(report);
         if (parsed.GetValue(_json) is { } target)
         {
@@ -114,17 +120,24 @@ internal static class PlacementsCommand
         foreach (var placement in report.Rows.GroupBy(row => row.Placement))
         {
             var table = new Table().SimpleBorder().Title(placement.Key)
-                .AddColumns("task", "cases", "hits", "MRR", "cover", "baseline hits", "verdict");
+                .AddColumns("task", "cases", "measure", "served", "best baseline", "verdict");
             foreach (var row in placement)
             {
                 table.AddRow(
                     row.Targets == "all" ? row.Task : $"  {row.Targets}",
                     $"{row.Cases}",
+                    "hits",
                     Format(row.Served.HitRate),
-                    Format(row.Served.Mrr),
-                    Format(row.Served.Coverage),
                     $"{Format(row.Baselines[row.BestBaseline].HitRate)} {row.BestBaseline}",
                     row.Verdict);
+                table.AddRow(
+                    "",
+                    "",
+                    "MRR",
+                    Format(row.Served.Mrr),
+                    $"{Format(row.Baselines[row.Mrr!.BestBaseline].Mrr)} {row.Mrr.BestBaseline}",
+                    row.Mrr.Verdict);
+                table.AddRow("", "", "coverage", Format(row.Served.Coverage), "", "");
             }
 
             AnsiConsole.Write(table);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ecom.Algorithms.Evaluation;
+using Ecom.Algorithms.Recommendation;
 using Ecom.Api.Training;
 using Ecom.Lab.Commands;
 using Ecom.Recommendation;
@@ -61,6 +62,48 @@ public sealed class ReplayTests
         Assert.Equal(isFast ? 1 : 14, demand.LearnHalfLife(28));
     }
 
+    [Theory]
+    [InlineData("view", "product", "next-views")]
+    [InlineData("view", "home", "next-views")]
+    [InlineData("purchase", "also-bought", "co-purchases")]
+    public void A_baseline_that_beats_a_default_placement_gets_more_weight(
+        string kind, string placement, string baseline)
+    {
+        // Each visitor chooses one of 200 products and its partner, but the model has learnt other pairs.
+        const int Products = 400;
+        var shop = new ReplayShop
+        {
+            Events =
+            [
+                .. from visitor in Enumerable.Range(0, 2_600)
+                   from step in Enumerable.Range(0, 2)
+                   let at = _cut.AddMinutes(visitor - 2_000).AddSeconds(kind == "view" ? step : 0)
+                   select new TimedInteraction(visitor, ((2 * visitor) + step) % Products, at),
+            ],
+            ProductIds = [.. Enumerable.Range(1_000, Products).Select(number => $"p{number}")],
+            Kinds = [kind],
+        };
+        int[] users = [.. Enumerable.Range(0, Products).Select(item => item % (Products / 2))];
+        var pairs = Interactions.Create(Products / 2, Products, users, [.. Enumerable.Range(0, Products)]);
+        var model = ItemNeighbours.Fit(pairs, shop.ProductIds, new());
+
+        // Without this, bought-together would know the pairs too.
+        var replay = new PlacementReplay(shop with { Settings = new() { TogetherMinBaskets = 100 } }, _cut, seed: 1);
+        var plain = replay.Run(model, eventWeights: null, learnsMix: false, default);
+        var learnt = replay.Run(model, eventWeights: null, learnsMix: true, default);
+
+        Assert.Equal((1, "behind"), (GetRow(plain).Baselines[baseline].Mrr, GetRow(plain).Mrr!.Verdict));
+        Assert.Empty(plain.Learnt);
+        var weights = Assert.Single(learnt.Learnt, one => one.Situation.Placement == placement).Weights;
+        Assert.True((kind == "view" ? weights.NextViews : weights.CoPurchases) > 1);
+
+        // The first visitors were served before there was any evidence, and the report says so.
+        Assert.InRange(GetRow(learnt).Served.Mrr, 0.8, 0.95);
+
+        ReplayRow GetRow(ReplayResult result) =>
+            result.Report.Rows.First(row => row.Placement == placement && row.Baselines.ContainsKey(baseline));
+    }
+
     [Fact]
     public void A_buyer_or_two_more_than_usual_is_no_trend()
     {
@@ -116,6 +159,6 @@ public sealed class ReplayTests
             ProductIds = [.. Enumerable.Range(1_000, 800).Select(number => $"p{number}")],
             Kinds = ["purchase"],
         };
-        return new PlacementReplay(shop, _cut, seed: 1).Run(model: null, eventWeights: null, default);
+        return new PlacementReplay(shop, _cut, seed: 1).Run(model: null, eventWeights: null, learnsMix: false, default);
     }
 }

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Algorithms.Recommendation.Tuning;
+using Ecom.Recommendation.Lists;
 using Ecom.Testing;
 using Ecom.Training.Data;
 using Ecom.Training.Tasks;
@@ -44,7 +45,10 @@ public sealed class RecommenderTrainerTests
         var (result, artefact) = await TrainOnceAsync("blend");
 
         Assert.Equal(["item-knn", "popularity"], result.Baselines.Keys.Order());
-        Assert.Equal("blend", RecommenderFormat.Read(new MemoryStream(artefact)).Kind);
+        using var stream = new MemoryStream(artefact);
+        var model = RecommenderFormat.Read(stream);
+        Assert.Equal("blend", model.Kind);
+        Assert.NotNull(ShopMix.Read(stream, model.ItemIds.Count));
     }
 
     [Theory]

@@ -28,6 +28,8 @@ internal sealed class BlendTrainer : RecommenderTrainer
 
     public override IReadOnlyList<string> Baselines => [PopularityTrainer.TrainerName, ItemNeighbours.KindName];
 
+    public override bool LearnsMix => true;
+
     public override TrainerOptions ReadOptions(JsonElement? given) => TrainerOptionsReader.Read<BlendOptions>(given);
 
     protected override IReadOnlyList<ModelCost> Predict(DataShape shape, RecommenderOptions options) =>

@@ -30,6 +30,9 @@ internal abstract class RecommenderTrainer : Trainer
 
     public override IReadOnlyList<string> Baselines => [PopularityTrainer.TrainerName];
 
+    /// <summary>Whether the default placements learn from the replay how much the plain lists should count.</summary>
+    public virtual bool LearnsMix => false;
+
     /// <summary>Predicts the cost of each fit, with this trainer's own model last.</summary>
     /// <param name="shape">The shape of the training set.</param>
     /// <param name="options">This trainer's options, including the tuned settings if they are known.</param>
@@ -92,6 +95,11 @@ internal abstract class RecommenderTrainer : Trainer
         progress.Report(0.3, $"fitting {Name} on {test.Known.Events.Count} interactions");
         var tuned = Tune(test.Known, options, task.Threads, text => progress.Report(0.3, text), cancellation);
         var own = Measure(this, tuned, test, cancellation);
+        foreach (var learnt in own.Result.Learnt)
+        {
+            progress.Report(0.5, learnt.Describe());
+        }
+
         progress.Report(0.5, "measuring baselines");
         var baselines = MeasureBaselines(own, test, cancellation);
         var champion = MeasureChampion(task, options, test, progress, cancellation) ?? own;
@@ -105,6 +113,11 @@ internal abstract class RecommenderTrainer : Trainer
             cancellation);
         progress.Report(0.95, "writing the artefact");
         final.Write(artefact);
+        if (LearnsMix)
+        {
+            (test.Shop.CountMix(DateTimeOffset.MaxValue) with { Learnt = own.Result.Learnt }).Write(artefact);
+        }
+
         return new TrainingResult
         {
             Metrics = own.Metrics,
@@ -189,7 +202,7 @@ internal abstract class RecommenderTrainer : Trainer
     {
         var weights = options.Settled?.EventWeights;
         var model = trainer.Fit(test.Known.With(weights), options, test.Threads, cancellation);
-        var result = test.Replay.Run(model, weights, cancellation);
+        var result = test.Replay.Run(model, weights, trainer.LearnsMix, cancellation);
         return result.NdcgByVisitor.Length > 0 ? new Measured(result) : throw new TrainingException(
             $"Nothing to measure on: since {test.Cut:u} no visitor chose a second product. Import a longer history, "
             + "or raise testShare.");
@@ -229,6 +242,7 @@ internal abstract class RecommenderTrainer : Trainer
         {
             Known = SelectKnown(history, cut) with { OnStage = onStage },
             Cut = cut,
+            Shop = shop,
             Replay = new PlacementReplay(shop, cut, options.Seed),
             Protocol = $"replay:{Convert.ToHexStringLower(SHA256.HashData(placements))}",
             Threads = task.Threads,
@@ -261,6 +275,8 @@ internal abstract class RecommenderTrainer : Trainer
         public required RecommenderData Known { get; init; }
 
         public required DateTimeOffset Cut { get; init; }
+
+        public required ReplayShop Shop { get; init; }
 
         public required PlacementReplay Replay { get; init; }
 
