@@ -26,8 +26,8 @@ internal readonly ref partial struct CandidateRetrieval
             FromCounts(mix.NextViews, [viewed.Group.Id], weights.NextViews, first, filter);
         }
 
-        // By default, popularity only reorders a mix. With more weight, the best sellers join it.
-        if (weights.Popular > MixWeights.Default.Popular && _candidates.Count > first)
+        // Popularity only reorders a mix. With more weight, the best sellers join it, unless it may be short.
+        if (weights.Popular > MixWeights.Default.Popular && _candidates.Count > first && !_request.Placement.AllowShort)
         {
             var part = _candidates.BeginPart();
             new CandidateRetrieval(this, part)
@@ -52,7 +52,8 @@ internal readonly ref partial struct CandidateRetrieval
                 for (var next = 0; next < partners.Length; next++)
                 {
                     var (partner, count) = (_model.Products[partners[next]], pairs.GetCounts(seed)[next]);
-                    retrieval.AddSimilar(partner, count, _model.Products[seed], first: 0, filter, isFromModel: true);
+                    retrieval.AddSimilar(
+                        partner, count, _model.Products[seed], first: 0, filter, isFromModel: true, isFromEvents: true);
                 }
             }
         }
