@@ -61,7 +61,7 @@ internal static class EstimateEndpoints
             await samples.ReadAsync([name], now - SampleStore.Retention, MaxSamples, cancellation),
             placement,
             request.Settings?.ToPlacement(name, placement.Version) ?? placement,
-            RuleSet.Compile(evaluated.DistinctBy(rule => rule.Number), name, catalogue.Listed),
+            RuleSet.Compile(evaluated.DistinctBy(rule => rule.Number), name, catalogue.Sent),
             catalogue,
             now);
         return found.Refusal is null ? TypedResults.Ok(found) : InsufficientData(found);

@@ -89,8 +89,8 @@ internal static class RuleSimulator
         samples.Select(sample => sample.Placement).Distinct().ToDictionary(
             placement => placement,
             placement => (
-                Without: RuleSet.Compile(others, placement, catalogue.Listed),
-                With: RuleSet.Compile([.. others, rule], placement, catalogue.Listed)));
+                Without: RuleSet.Compile(others, placement, catalogue.Sent),
+                With: RuleSet.Compile([.. others, rule], placement, catalogue.Sent)));
 
     private static RuleExample CreateExample(ResponseSample sample, string[] before, string[] after) => new()
     {

@@ -62,7 +62,7 @@ internal static class PreviewEndpoints
             var active = (await rules.ReadActiveAsync(cancellation)).Where(rule => rule.IsActiveAt(now));
             request = request with
             {
-                Rules = RuleSet.Compile(active.Append(ToRule(plan, now)), request.Placement.Name, catalogue.Listed),
+                Rules = RuleSet.Compile(active.Append(ToRule(plan, now)), request.Placement.Name, catalogue.Sent),
             };
         }
 

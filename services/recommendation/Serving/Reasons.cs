@@ -19,13 +19,13 @@ internal static class Reasons
 
         // A parent without a name of its own has that of an arbitrary variant.
         var isOfPage = reason.Kind is ReasonKind.GoesWith or ReasonKind.SimilarTo or ReasonKind.BoughtTogether;
-        if (because is { IsListed: false, Facts.Master.GroupName: null })
+        if (because is { IsSent: false, Facts.Master.GroupName: null })
         {
             because = FindVariant(because, state, isOfPage ? anchors : []) ?? because;
         }
 
         // A customer knows what they bought, even if the shop has withdrawn it since.
-        return because.IsPublishedAt(now) || (reason.Kind == ReasonKind.BecauseYouBought && !because.Facts.IsUnlisted)
+        return because.IsPublishedAt(now) || (reason.Kind == ReasonKind.BecauseYouBought && !because.Facts.IsMissing)
             ? reason with { Because = because }
             : new(isOfPage ? ReasonKind.Catalogue : ReasonKind.ForYou);
     }

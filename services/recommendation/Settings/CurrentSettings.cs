@@ -85,7 +85,7 @@ internal sealed class CurrentSettings(
         var tested = await rules.ReadAsync(
             [.. running.SelectMany(experiment => experiment.Plan.NamedRules)], cancellation);
         var control = await experiments.FindControlGroupAsync(cancellation);
-        var products = catalogue.Listed;
+        var products = catalogue.Sent;
         (_compiledAt, _sawProducts) = (clock.GetTimestamp(), products.Length > 0);
         _now = new SettingsSnapshot
         {

@@ -26,11 +26,11 @@ internal sealed class ProductCard
     private ProductCard(Product product, CatalogueProduct? master, CatalogueProduct? offer, Product[] members)
     {
         (_product, _master, _offer, _members) = (product, master, offer, members);
-        master = master is null || offer is null ? master : Complete(master, offer, product.IsListed);
+        master = master is null || offer is null ? master : Complete(master, offer, product.IsSent);
 
         // A size can belong to a colour, and the colour to a style.
-        var group = product.Group != product && product.Group.IsListed ? product.Group.Facts.Master : null;
-        var parent = Array.Find(members, one => one.IsListed && one.Id == master?.GroupId)?.Facts.Master;
+        var group = product.Group != product && product.Group.IsSent ? product.Group.Facts.Master : null;
+        var parent = Array.Find(members, one => one.IsSent && one.Id == master?.GroupId)?.Facts.Master;
         var details = ReadDetails(product, master);
         var options = GetPublic(details.Options).ToDictionary();
         Id = Escape(product.Id);
@@ -150,7 +150,7 @@ internal sealed class ProductCard
     private static ProductDetails ReadDetails(Product product, CatalogueProduct? master)
     {
         var details = ProductDetails.Read(master);
-        return product is not { IsListed: false, Variants: [var first, ..] variants } ? details : details with
+        return product is not { IsSent: false, Variants: [var first, ..] variants } ? details : details with
         {
             Options = null,
             Names = master?.GroupName is null

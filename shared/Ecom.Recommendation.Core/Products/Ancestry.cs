@@ -15,7 +15,7 @@ internal sealed record Ancestry(string[] OuterIds, DateTimeOffset? From, DateTim
         // A parent that names itself as its group is one of the variants, so its dates are only its own.
         var parents = new List<CatalogueProduct>();
         while (parentId is not null && parents.Count < MaxDepth
-            && catalogue.Find(parentId) is { IsListed: true, Facts.Master: { } parent } && parent.GroupId != parentId)
+            && catalogue.Find(parentId) is { IsSent: true, Facts.Master: { } parent } && parent.GroupId != parentId)
         {
             parents.Add(parent);
             parentId = parent.GroupId;

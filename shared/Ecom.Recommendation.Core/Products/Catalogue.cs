@@ -8,7 +8,7 @@ internal sealed class Catalogue
     private readonly ConcurrentDictionary<string, Product> _products = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<ulong, Product> _byHash = [];
     private readonly Lock _adding = new();
-    private volatile Product[] _listed = [];
+    private volatile Product[] _sent = [];
     private volatile Product[] _groups = [];
     private volatile int _version;
     private volatile int _groupingVersion;
@@ -23,7 +23,7 @@ internal sealed class Catalogue
     public int Count => Volatile.Read(ref _count);
 
     /// <summary>The shop's products, ordered by ID. Their facts indicate whether each can be shown now.</summary>
-    public Product[] Listed => _listed;
+    public Product[] Sent => _sent;
 
     /// <summary>The parents of variants and the products without variants, ordered by ID.</summary>
     public Product[] Groups => _groups;
@@ -50,7 +50,7 @@ internal sealed class Catalogue
     public string GetGroupId(string productId) => Find(productId)?.Group.Id ?? productId;
 
     /// <summary>Whether a product may be shown.</summary>
-    public bool CanBeShown(string productId) => Find(productId)?.Facts.CanBeShown ?? (_listed.Length == 0);
+    public bool CanBeShown(string productId) => Find(productId)?.Facts.CanBeShown ?? (_sent.Length == 0);
 
     /// <summary>Returns the product with the given ID, adding it if it is unknown.</summary>
     public Product Intern(string productId)
@@ -65,9 +65,9 @@ internal sealed class Catalogue
             if (!_products.TryGetValue(productId, out known))
             {
                 known = new Product(productId, _count);
-                if (_listed.Length > 0)
+                if (_sent.Length > 0)
                 {
-                    known.Facts = ProductFacts.Unlisted(productId);
+                    known.Facts = ProductFacts.Missing(productId);
                 }
 
                 Volatile.Write(ref _count, _count + 1);
@@ -87,18 +87,18 @@ internal sealed class Catalogue
         foreach (var master in masters)
         {
             var product = Intern(master.ProductId);
-            Terms.Replace(product.IsListed ? product.Facts.Master : null, master);
+            Terms.Replace(product.IsSent ? product.Facts.Master : null, master);
             isRelisted |= master.Listed != (product.Facts.Master?.Listed ?? true);
             product.Facts = ProductFacts.From(ShareStrings(master, product, strings));
             Currency = master.Currency ?? Currency;
-            product.IsListed = true;
+            product.IsSent = true;
             changed.Add(product);
         }
 
         var (affected, isRegrouped) = Grouping.Update(changed, this);
         _groups = SortedProducts.Update(
             _groups, affected, product => product.Group == product && product.Facts.Master is not null);
-        SetListed(SortedProducts.Update(_listed, changed, _ => true));
+        SetSent(SortedProducts.Update(_sent, changed, _ => true));
         ListingVersion += isRelisted ? 1 : 0;
         _groupingVersion += isRegrouped ? 1 : 0;
         Interlocked.Increment(ref _version);
@@ -157,19 +157,19 @@ internal sealed class Catalogue
     }
 
     // Once the catalogue has a product, products known only from events or models are no longer shown.
-    private void SetListed(Product[] listed)
+    private void SetSent(Product[] sent)
     {
         lock (_adding)
         {
-            if (_listed.Length == 0 && listed.Length > 0)
+            if (_sent.Length == 0 && sent.Length > 0)
             {
                 foreach (var product in _products.Values.Where(product => product.Facts.Master is null))
                 {
-                    product.Facts = ProductFacts.Unlisted(product.Id);
+                    product.Facts = ProductFacts.Missing(product.Id);
                 }
             }
 
-            _listed = listed;
+            _sent = sent;
         }
     }
 }

@@ -20,7 +20,7 @@ internal static class Grouping
             {
                 isRegrouped |= member.Group != members.Key;
                 member.Group = members.Key;
-                members.Key.Terms |= member.IsListed ? TermBits.From(member.Facts.Master!) : 0;
+                members.Key.Terms |= member.IsSent ? TermBits.From(member.Facts.Master!) : 0;
             }
 
             SetMembers(members.Key, [.. members.Order(SortedProducts.ById)]);
@@ -36,7 +36,7 @@ internal static class Grouping
 
     private static void SetAncestries(HashSet<Product> products, Catalogue catalogue)
     {
-        foreach (var siblings in products.Where(product => product.IsListed).GroupBy(GetParentId))
+        foreach (var siblings in products.Where(product => product.IsSent).GroupBy(GetParentId))
         {
             var ancestry = Ancestry.Find(siblings.Key, catalogue);
             foreach (var product in siblings.Where(one => one.Facts.Master!.Ancestry != ancestry))
@@ -50,7 +50,7 @@ internal static class Grouping
     {
         // A parent's own entry usually describes the article, and stays active when all its sizes are sold out.
         var byParent = members.ToLookup(GetParentId);
-        var variants = Array.FindAll(members, member => member.IsListed
+        var variants = Array.FindAll(members, member => member.IsSent
             && (!byParent.Contains(member.Id) || GetParentId(member) == member.Id
                 || (member.Facts.Master!.Stock > 0 && !byParent[member.Id].Any(IsActive))));
         if (members.Length == 1)
@@ -63,12 +63,12 @@ internal static class Grouping
             group.SetMembers(members, variants.Length > 0 ? variants : members);
         }
 
-        if (!group.IsListed)
+        if (!group.IsSent)
         {
             group.Facts = variants.MinBy(one => (!IsActive(one), one.Facts.FromTicks))?.Facts.Master is { } first
                 ? ProductFacts.From(
                     first with { ProductId = group.Id, Name = first.GroupName ?? first.Name, Active = false })
-                : ProductFacts.Unlisted(group.Id);
+                : ProductFacts.Missing(group.Id);
         }
     }
 
@@ -89,7 +89,7 @@ internal static class Grouping
         return product;
     }
 
-    private static string? GetParentId(Product product) => product.IsListed ? product.Facts.Master!.GroupId : null;
+    private static string? GetParentId(Product product) => product.IsSent ? product.Facts.Master!.GroupId : null;
 
     private static bool IsActive(Product product) => product.Facts.Master!.Active;
 }

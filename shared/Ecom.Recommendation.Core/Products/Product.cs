@@ -23,7 +23,7 @@ internal sealed class Product(string id, int number)
     public ulong Hash => _hash;
 
     /// <summary>Whether the shop has sent it. A parent that was not sent has the facts of a variant.</summary>
-    public bool IsListed { get; set; }
+    public bool IsSent { get; set; }
 
     /// <summary>When the stored entry that <see cref="Facts"/> came from was last changed.</summary>
     public DateTime UpdatedAt { get; set; }
@@ -133,11 +133,11 @@ internal sealed class ProductFacts
 
     private readonly long _until;
 
-    private ProductFacts(string id, CatalogueProduct? master, bool isUnlisted = false)
+    private ProductFacts(string id, CatalogueProduct? master, bool isMissing = false)
     {
         Master = master;
-        IsUnlisted = isUnlisted;
-        CanBeSold = master?.CanBeSold ?? !isUnlisted;
+        IsMissing = isMissing;
+        CanBeSold = master?.CanBeSold ?? !isMissing;
         IsHidden = master is { Listed: false } or { Ancestry.AreListed: false };
         FromTicks = Math.Max(master?.AvailableFrom?.UtcTicks ?? 0, master?.Ancestry?.From?.UtcTicks ?? 0);
         _until = Math.Min(
@@ -151,7 +151,7 @@ internal sealed class ProductFacts
     public CatalogueProduct? Master { get; }
 
     /// <summary>Whether the shop has a catalogue and this product is not in it.</summary>
-    public bool IsUnlisted { get; }
+    public bool IsMissing { get; }
 
     /// <summary>Whether it can be ordered. In a shop without a catalogue, every product can.</summary>
     public bool CanBeSold { get; }
@@ -167,7 +167,7 @@ internal sealed class ProductFacts
 
     /// <summary>Returns whether it is active, listed and released, even if it is sold out.</summary>
     public bool IsPublishedAt(DateTimeOffset now) =>
-        (Master?.Active ?? !IsUnlisted) && !IsHidden && now.UtcTicks >= FromTicks;
+        (Master?.Active ?? !IsMissing) && !IsHidden && now.UtcTicks >= FromTicks;
 
     /// <summary>
     /// Returns whether the product can be ordered at the given time, considering its availability dates.
@@ -195,7 +195,7 @@ internal sealed class ProductFacts
 
     public static ProductFacts Unknown(string id) => new(id, null);
 
-    public static ProductFacts Unlisted(string id) => new(id, null, isUnlisted: true);
+    public static ProductFacts Missing(string id) => new(id, null, isMissing: true);
 
     public static ProductFacts From(CatalogueProduct master) => new(master.ProductId, master);
 

@@ -48,7 +48,7 @@ internal sealed class FilterMatches(Catalogue catalogue)
         var entry = cached.Value;
         var age = Stopwatch.GetElapsedTime(entry.ScannedAt);
         var hasChanged = entry.Version != catalogue.Version || now.UtcTicks >= entry.NextReleaseTicks;
-        if (catalogue.Listed.Length <= MaxInlineRefreshProducts
+        if (catalogue.Sent.Length <= MaxInlineRefreshProducts
             ? hasChanged || age > _minAge
             : hasChanged && age > _maxAge)
         {

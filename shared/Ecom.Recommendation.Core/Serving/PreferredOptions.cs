@@ -30,7 +30,7 @@ internal ref struct PreferredOptions(Span<int> codes, Span<int> weights)
 
     public void Add(Product? product, int weight)
     {
-        foreach (var code in product is { IsListed: true } ? product.Facts.OptionCodes : [])
+        foreach (var code in product is { IsSent: true } ? product.Facts.OptionCodes : [])
         {
             var at = _codes[.._count].IndexOf(code);
             if (at < 0 && _count < _codes.Length)

@@ -17,7 +17,7 @@ namespace Ecom.IntegrationTests.Recommendation;
 public sealed class MailingTests(Backends backends) : ProfilingFixture(backends)
 {
     private const string Route = "/v1/recommendations/export";
-    private static readonly string[] _listed = ["ann", "objector", "withdrew", "silent", "erased", "=new", "ann"];
+    private static readonly string[] _sent = ["ann", "objector", "withdrew", "silent", "erased", "=new", "ann"];
 
     [Fact]
     public async Task An_export_has_a_row_for_each_customer_who_may_be_contacted_and_its_clicks_are_credited()
@@ -30,7 +30,7 @@ public sealed class MailingTests(Backends backends) : ProfilingFixture(backends)
 
         // A list that Redis has lost is built for the export.
         await shop.Service.Services.GetRequiredService<ListStore>().EraseAsync(["c:ann"], [1]);
-        var csv = await ExportAsync(shop, new { customerIds = _listed, count = 1, language = "de-CH" });
+        var csv = await ExportAsync(shop, new { customerIds = _sent, count = 1, language = "de-CH" });
 
         var id = csv[1].Split(',')[2];
         Assert.StartsWith("customerId,status,recommendationId,product1Id,product1Name,product1Price,", csv[0]);

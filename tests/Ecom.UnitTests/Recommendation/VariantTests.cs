@@ -159,8 +159,8 @@ public sealed class VariantTests
             fresh.Apply([.. newest.Values]);
 
             Assert.Equal(Describe(fresh), Describe(running));
-            Assert.Equal(newest.Keys.Order(StringComparer.Ordinal), running.Listed.Select(product => product.Id));
-            Assert.Equal(running.Listed.Select(one => one.Group).Distinct().Order(SortedProducts.ById), running.Groups);
+            Assert.Equal(newest.Keys.Order(StringComparer.Ordinal), running.Sent.Select(product => product.Id));
+            Assert.Equal(running.Sent.Select(one => one.Group).Distinct().Order(SortedProducts.ById), running.Groups);
         }
 
         static IEnumerable<string> Describe(Catalogue catalogue) => catalogue.Groups.Select(

@@ -25,7 +25,7 @@ internal sealed class PopularProducts(
 
         var sales = (await popularity.ReadSalesAsync(options.Value.PopularDays, cancellation))
             .ToDictionary(item => item.ProductId, item => item.Score);
-        foreach (var product in catalogue.Listed)
+        foreach (var product in catalogue.Sent)
         {
             product.Sales = sales.GetValueOrDefault(product.Id);
         }

@@ -27,7 +27,7 @@ internal sealed class OwnList
                 continue;
             }
 
-            var unranked = product is null || product.Facts.IsUnlisted ? "unknown"
+            var unranked = product is null || product.Facts.IsMissing ? "unknown"
                 : !(product.IsVariant ? product.Facts.CanBeSoldAt(now) : product.IsAvailableAt(now)) ? "unavailable"
                 : state.HasHidden(product.Group) ? "hidden"
                 : !groups.Add(product.Group) ? "same_group"

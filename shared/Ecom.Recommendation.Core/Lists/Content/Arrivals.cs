@@ -44,7 +44,7 @@ internal sealed class Arrivals
         var sent = GetEarliest(group, master => master.AvailableFrom is null ? master.AddedAt : null);
         var added = sent == DateTime.MaxValue ? sent : Estimate(group, sent);
         var stated = GetEarliest(group, master => master.AvailableFrom?.UtcDateTime);
-        return group is { IsListed: true, Facts.Master.AvailableFrom: { } own } ? own.UtcDateTime
+        return group is { IsSent: true, Facts.Master.AvailableFrom: { } own } ? own.UtcDateTime
             : added < stated ? added
             : stated < DateTime.MaxValue ? stated
             : DateTime.UnixEpoch;
