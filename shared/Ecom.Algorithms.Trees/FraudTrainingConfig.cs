@@ -24,6 +24,12 @@ public sealed record FraudTrainingConfig
     private const int GenuinePerFraud = 10;
     private const int MinGenuine = 40_000;
 
+    // Many deep trees memorise a few hundred frauds, so their number and depth grow with the frauds, up to the options.
+    private const int FraudsPerTree = 4;
+    private const int FraudsPerLeaf = 25;
+    private const int MinTrees = 60;
+    private const int MinDepth = 3;
+
     /// <summary>Boosted trees; null for a logistic regression.</summary>
     public GradientBoostingOptions? Trees { get; init; } = new()
     {
@@ -105,6 +111,8 @@ public sealed record FraudTrainingConfig
         var known = KnownAt(table, asOfMs);
         var until = known.End.Value;
         ValidateLabels("known", table.LabelsAt(known, asOfMs));
+        var frauds = table.LabelsAt(known, asOfMs).Count(label => label);
+        var sized = this with { Trees = Trees is null ? null : Limit(Trees, frauds) };
         var calibrationMs = asOfMs - (long)LabelMaturity.TotalMilliseconds - (CalibrationDays * Day);
         var calibrationRows = table.FirstAt(calibrationMs)..until;
         ValidateLabels($"of the last {CalibrationDays} days known", table.LabelsAt(calibrationRows, asOfMs));
@@ -118,9 +126,9 @@ public sealed record FraudTrainingConfig
         report?.Invoke(
             $"fitting on {earlier.End.Value} payments, to calibrate on {until - calibrationRows.Start.Value}");
         var calibration = Calibrate(
-            FitMargins(table, earlier, earlierKnownMs, cancellation), table, calibrationRows, asOfMs);
+            sized.FitMargins(table, earlier, earlierKnownMs, cancellation), table, calibrationRows, asOfMs);
         report?.Invoke($"fitting on {until} payments");
-        var margins = FitMargins(table, known, asOfMs, cancellation);
+        var margins = sized.FitMargins(table, known, asOfMs, cancellation);
         if (Unlabelled.Count > 0)
         {
             report?.Invoke("fitting the anomaly model");
@@ -136,10 +144,16 @@ public sealed record FraudTrainingConfig
                 DateTimeOffset.FromUnixTimeMilliseconds(table.AtMs[0]),
                 DateTimeOffset.FromUnixTimeMilliseconds(table.AtMs[until - 1]),
                 until,
-                table.LabelsAt(known, asOfMs).Count(label => label)),
+                frauds),
             Unlabelled.Count == 0
                 ? null : AnomalyModel.Fit(table.Rows(newest).Span, table.Width, Unlabelled, Seed));
     }
+
+    private static GradientBoostingOptions Limit(GradientBoostingOptions trees, int frauds) => trees with
+    {
+        Trees = Math.Min(trees.Trees, Math.Max(MinTrees, frauds / FraudsPerTree)),
+        Depth = Math.Min(trees.Depth, Math.Max(MinDepth, int.Log2(frauds / FraudsPerLeaf))),
+    };
 
     private IMarginModel FitMargins(FraudTable table, Range rows, long knownMs, CancellationToken cancellation)
     {

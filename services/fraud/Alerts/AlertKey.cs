@@ -86,7 +86,7 @@ internal static class AlertKey
             ["address", "check", ..] or ["email", "domain", ..] => null,
             [("customer" or "card" or "device" or "ip" or "email" or "phone" or "address" or "bin") and var kind, ..] =>
                 kind,
-            ["mailbox", ..] => "email",
+            ["mailbox" or "buyer", ..] => "email",
             ["network", ..] => "ipnetwork",
 
             // A rule without points needs a setting to be shop-wide, because teams also start their own codes so.

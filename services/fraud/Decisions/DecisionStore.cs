@@ -19,6 +19,7 @@ internal sealed class DecisionStore(
     RingStore rings,
     VectorStore vectors,
     CounterCache counters,
+    CurrentBaselines baselines,
     PersonalData personal,
     TimeProvider clock)
 {
@@ -146,6 +147,12 @@ internal sealed class DecisionStore(
         // A browser that was shared with an erased customer remains usable by other customers.
         var erasedQuery = erased.AddLookup(batch, round.Select(pending => pending.CustomerOrVisitor));
         var ringQuery = rings.AddQuery(batch, round.Select(pending => pending.Payment));
+        var needsAmounts = baselines.Value.MedianAmount is null;
+        if (needsAmounts)
+        {
+            RecentAmounts.AddQuery(batch, round.Min(pending => pending.Payment.AttemptedAt));
+        }
+
         counts?.AddTo(batch);
         await using var reader = await batch.ExecuteReaderAsync(cancellation);
         await reader.NextResultAsync(cancellation);
@@ -180,12 +187,14 @@ internal sealed class DecisionStore(
         var erasures = await erasedQuery.ReadAsync(reader, cancellation);
         await reader.NextResultAsync(cancellation);
         var plans = await ringQuery.ReadAsync(reader, cancellation);
+        var recent = needsAmounts ? await RecentAmounts.ReadNextAsync(reader, cancellation) : null;
         await (counts?.ReadNextAsync(reader, cancellation) ?? Task.CompletedTask);
         foreach (var pending in round)
         {
             pending.IsHistoryBehind = hasDeferred && !pending.Payment.Backfill;
             pending.HasOtherReporters = hasReporters;
             pending.Counters = counts;
+            pending.Recent = recent;
             pending.Ring = plans.GetValueOrDefault(pending.Payment.PaymentId);
         }
 

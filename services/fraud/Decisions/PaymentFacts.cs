@@ -1,4 +1,5 @@
 using Ecom.Contracts.Payments;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Fraud.Decisions;
 
@@ -37,6 +38,17 @@ internal sealed record PaymentFacts
 
     /// <summary>The codes of the reasons that the team has cleared for this customer and card.</summary>
     public IReadOnlyList<string> ClearedReasons { get; init; } = [];
+
+    /// <summary>Whether the card is known only by a masked number, which a stranger's card may share.</summary>
+    public bool HasWeakCard => PersonalData.IsWeakCard(Texts.GetValueOrDefault("card"));
+
+    /// <summary>Returns the facts without the card's identity and history. Its bank, country and type remain.</summary>
+    public PaymentFacts WithoutCard() => this with
+    {
+        Vector = Vector.Where(one => one.Key.Split('_') is not ["card", not ("range" or "country" or "is"), ..])
+            .ToDictionary(),
+        Texts = Texts.Where(one => one.Key != "card").ToDictionary(),
+    };
 
     /// <summary>Returns the text features of a payment.</summary>
     public static IReadOnlyDictionary<string, string> GetTexts(PaymentAttempted payment)

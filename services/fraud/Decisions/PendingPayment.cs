@@ -88,6 +88,9 @@ internal sealed class PendingPayment
     /// <summary>The values of the shop's counters for the payment's round, or null if it has no counters.</summary>
     public CounterQuery? Counters { get; set; }
 
+    /// <summary>The amounts before the payment's round, or null if the baselines have the usual amount.</summary>
+    public RecentAmounts? Recent { get; set; }
+
     /// <summary>Whether earlier payments that Redis could not count are still missing from the online state.</summary>
     public bool IsHistoryBehind { get; set; }
 

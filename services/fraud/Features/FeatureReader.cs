@@ -46,17 +46,22 @@ internal sealed class FeatureReader(
     }
 
     /// <summary>Computes a payment's vector from the states of its entities before the payment.</summary>
-    public NamedVector CreateVector(ShopEvent payment, IReadOnlyList<EntityState> states, RingPlan? ring) =>
-        _events.AddTo(
-            PaymentVector.Compute(payment, states, rings.GetFeatures(ring), countries, shop.TimeZone, baselines.Value),
+    public NamedVector CreateVector(
+        ShopEvent payment, IReadOnlyList<EntityState> states, RingPlan? ring, RecentAmounts? recent = null)
+    {
+        var usual = recent?.Complete(baselines.Value) ?? baselines.Value;
+        return _events.AddTo(
+            PaymentVector.Compute(payment, states, rings.GetFeatures(ring), countries, shop.TimeZone, usual),
             payment,
             states);
+    }
 
     /// <summary>Computes a vector without Redis. Features of events other than frauds are missing, not zero.</summary>
     public NamedVector CreateVectorWithoutHistory(
-        ShopEvent payment, Dictionary<EntityKey, EntityState> frauds, RingPlan? ring)
+        ShopEvent payment, Dictionary<EntityKey, EntityState> frauds, RingPlan? ring, RecentAmounts? recent)
     {
-        var vector = CreateVector(payment, [.. PaymentVector.GetEntities(payment).Select(key => frauds[key])], ring);
+        var vector = CreateVector(
+            payment, [.. PaymentVector.GetEntities(payment).Select(key => frauds[key])], ring, recent);
         var values = vector.Select(one =>
             PaymentVector.KnownWithoutHistory.Contains(one.Key) || _fraudFeatures.Contains(one.Key) ? one.Value : null);
         return new NamedVector(vector.Names, [.. values.Select(value => value ?? double.NaN)]);

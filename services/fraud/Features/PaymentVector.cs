@@ -88,7 +88,7 @@ internal static class PaymentVector
     }
 
     /// <summary>Returns the event of a stored payment as it is counted.</summary>
-    public static ShopEvent ToCounted(PaymentRow row) => ToEvent(row.ToPayment()) with
+    public static ShopEvent ToCounted(PaymentRow row) => Excuse(ToEvent(row.ToPayment()), row.OwnCard) with
     {
         IsNewBuyer = row.NewBuyer,
         IsFamiliar = row.Familiar,
@@ -98,7 +98,8 @@ internal static class PaymentVector
 
     /// <summary>Returns the event of a payment as it is counted, with what its assessment found.</summary>
     public static ShopEvent ToCounted(
-        ShopEvent attempt, IReadOnlyDictionary<string, double?> vector, bool isBlocked, bool isStopped) => attempt with
+        ShopEvent attempt, IReadOnlyDictionary<string, double?> vector, bool isBlocked, bool isStopped) =>
+        Excuse(attempt, IsOwnCard(vector)) with
         {
             IsNewBuyer = IsNewBuyer(vector),
             IsFamiliar = IsFamiliar(vector),
@@ -109,6 +110,10 @@ internal static class PaymentVector
     /// <summary>Returns whether the buyer had used the device or the address two or more days before.</summary>
     public static bool IsFamiliar(IReadOnlyDictionary<string, double?> vector) =>
         vector.GetValueOrDefault("device_known_days") >= 2 || vector.GetValueOrDefault("address_known_days") >= 2;
+
+    /// <summary>Returns whether the buyer had used the card two or more days before.</summary>
+    public static bool IsOwnCard(IReadOnlyDictionary<string, double?> vector) =>
+        vector.GetValueOrDefault("card_known_days") >= 2;
 
     /// <summary>Returns whether the buyer was new, or null if the history was unavailable.</summary>
     public static bool? IsNewBuyer(IReadOnlyDictionary<string, double?> vector) =>
@@ -208,4 +213,8 @@ internal static class PaymentVector
 
         return merged;
     }
+
+    // A buyer whose own card is reported as lost or stolen is the victim, so the decline does not count as fraud.
+    private static ShopEvent Excuse(ShopEvent attempt, bool? isOwnCard) =>
+        isOwnCard == true ? attempt with { DeclinedAsFraud = null } : attempt;
 }

@@ -1,4 +1,5 @@
 using Ecom.Contracts.Payments;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Fraud.Payments;
 
@@ -24,7 +25,9 @@ internal static class PaymentEvidence
             CustomerId = buyer.CustomerId,
             IsGuest = buyer.IsGuest,
             AnonymousId = known.ReportedBy == "provider" ? report.AnonymousId ?? known.AnonymousId : known.AnonymousId,
-            CardHash = known.CardHash ?? report.CardHash,
+            CardHash = PersonalData.IsWeakCard(known.CardHash)
+                ? report.CardHash ?? known.CardHash
+                : known.CardHash ?? report.CardHash,
             CardScheme = known.CardScheme ?? report.CardScheme,
             CardCountry = known.CardCountry ?? report.CardCountry,
             CardBin = known.CardBin ?? report.CardBin,

@@ -1,4 +1,5 @@
 using Ecom.Contracts.Payments;
+using Ecom.Shops.Privacy;
 
 namespace Ecom.Fraud.Payments;
 
@@ -80,8 +81,9 @@ internal sealed record PaymentMatch
         var (known, reported) = (GetOrderIds(OrderId, OtherIds), GetOrderIds(report.OrderId, report.OtherIds));
         bool? isSameOrder = known is [] || reported is [] ? null : known.Intersect(reported).Any();
 
-        // A shop has its own fingerprints, so a different one does not prove a different card.
-        var hasShopsCard = report.ReportedBy == "shop" || Reporters is ["shop", ..];
+        // A shop has its own fingerprints, and a masked number is none, so neither proves a different card.
+        var hasShopsCard = report.ReportedBy == "shop" || Reporters is ["shop", ..]
+            || PersonalData.IsWeakCard(CardHash) != PersonalData.IsWeakCard(report.CardHash);
         var isSameCard = hasShopsCard && CardHash != report.CardHash ? null : Compare(CardHash, report.CardHash);
         var isSameBuyer = isSameCard ?? Compare(EmailHash, report.EmailHash) ?? false;
 

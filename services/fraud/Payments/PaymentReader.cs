@@ -11,7 +11,7 @@ internal sealed class PaymentReader(NpgsqlDataSource database)
 {
     private const string Columns = """
         payment_id, customer_id, anonymous_id, card_hash, device_id, ip_hash, base_amount, base_currency,
-        attempted_at, succeeded, texts::text as texts, new_buyer, familiar, gift_cards,
+        attempted_at, succeeded, texts::text as texts, new_buyer, familiar, own_card, gift_cards,
         coalesce(was_blocked, decision = 'Block' and not backfill) as blocked,
         not backfill and (step_up or step_up_result is not null
             or coalesce(revisions -> 0 ->> 'decision', decision) <> 'Allow') as stopped,
@@ -162,6 +162,8 @@ internal sealed record PaymentRow
     public bool? NewBuyer { get; init; }
 
     public bool? Familiar { get; init; }
+
+    public bool? OwnCard { get; init; }
 
     public bool Blocked { get; init; }
 

@@ -76,7 +76,7 @@ internal static class DefaultRuleEndpoints
         bool IsRebuilding() => generations.Active.IsLost || generations.Active.Definitions != features.Version;
 
         ChangeResult<DefaultsChoice> Accept(DefaultsChoice choice, bool isChanged) =>
-            choice.IsGraded ? new(null, "The shop already uses the new default rules.")
+            choice.IsInUse ? new(null, "The shop already uses the new default rules.")
             : isChanged && !isAlone && choice.ProposedBy is null
                 ? new(choice with { State = "proposed", ProposedBy = by })
             : !isAlone && choice.ProposedBy == by
@@ -99,8 +99,8 @@ internal static class DefaultRuleEndpoints
         DefaultRuleStore store, ClaimsPrincipal user, CancellationToken cancellation) => ChangeAsync(
         store,
         user,
-        (choice, _) => choice.State == "accepted"
-            ? new(choice with { State = "offered", ProposedBy = null })
+        (choice, _) => choice.State == "accepted" ? new(choice with { State = "offered", ProposedBy = null })
+            : choice.EarlierState == "accepted" ? new(choice with { EarlierState = "offered" })
             : new(null, "The shop has not accepted new default rules."),
         cancellation);
 

@@ -23,6 +23,7 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
     private readonly Dictionary<EntityKey, EntityState> _states = [];
     private readonly Dictionary<string, bool> _isPaid = [];
     private readonly BaselineLearner _learner = new();
+    private readonly RecentAmounts _recent = new();
     private Baselines _baselines = before?._baselines ?? Baselines.Prior;
     private DateTimeOffset _learnAt;
 
@@ -141,13 +142,14 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
             attempt,
             [.. PaymentVector.GetEntities(attempt).Select(GetState)],
             RingFeatures.Compute(ring, config.Rings.Window),
-            baselines: _baselines);
+            baselines: _recent.Complete(_baselines));
     }
 
     private void Count(PaymentAttempted payment, NamedVector vector, bool isBlocked, bool isStopped)
     {
         var attempt = PaymentVector.ToCounted(PaymentVector.ToEvent(payment), vector, isBlocked, isStopped);
         _learner.Add(attempt, vector);
+        _recent.Add(attempt);
         Count([attempt]);
         _payments[payment.PaymentId] = attempt;
         if (payment.OrderId is { } order)

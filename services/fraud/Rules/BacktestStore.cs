@@ -31,7 +31,7 @@ internal sealed class BacktestStore(
     private const string Decided = $"""
         select payment_id, attempted_at, base_amount, decision, decided_by, without_history,
             customer_id, succeeded, policy, cleared_reasons, late_result::text as late_result,
-            model_version, model_score, model_anomaly, model_credibility, model_decision,
+            model_version, model_score, model_anomaly, model_decision,
             packed_vector, vector::text as vector, texts::text as texts, listed::text as listed,
             (select fraud from labels
              where labels.payment_id = decisions.payment_id and known_at <= @KnownAt
@@ -159,8 +159,6 @@ internal sealed class BacktestStore(
 
         public required double? ModelAnomaly { get; init; }
 
-        public required double? ModelCredibility { get; init; }
-
         public required string? ModelDecision { get; init; }
 
         public required byte[]? PackedVector { get; init; }
@@ -203,8 +201,7 @@ internal sealed class BacktestStore(
             Facts = (DecisionRow.Parse<BankResult>(LateResult) ?? BankResult.None).ApplyTo(new PaymentFacts
             {
                 Vector = vector,
-                Opinion = DecisionRow.ToPrediction(
-                    ModelVersion, ModelScore, ModelAnomaly, ModelDecision, ModelCredibility),
+                Opinion = DecisionRow.ToPrediction(ModelVersion, ModelScore, ModelAnomaly, ModelDecision),
                 Texts = JsonSerializer.Deserialize<Dictionary<string, string>>(Texts)!,
                 Listed = JsonSerializer.Deserialize<List<ListHit>>(Listed)!,
                 WithoutHistory = WithoutHistory,

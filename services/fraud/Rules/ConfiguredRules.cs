@@ -7,7 +7,6 @@ namespace Ecom.Fraud.Rules;
 internal sealed class ConfiguredRules(IOptions<FraudOptions> options, IConfiguration configuration, Shop shop)
 {
     private const string Author = RuleLifecycle.Configuration;
-    private static readonly HashSet<string> _weighted = [.. WeightedRules.Create().Keys];
 
     private IConfigurationSection Settings => configuration.GetSection($"{FraudOptions.Section}:Rules");
 
@@ -18,16 +17,16 @@ internal sealed class ConfiguredRules(IOptions<FraudOptions> options, IConfigura
         !options.Value.Rules.ContainsKey(rule.Code)
         || (rule.Author, rule.Approver ?? Author, rule.RetiredBy ?? Author) != (Author, Author, Author));
 
-    /// <summary>Returns the choice of a shop that has none yet. Only a new shop starts with graded rules.</summary>
+    /// <summary>Returns the choice of a shop that has none yet. Only a new shop starts with the defaults.</summary>
     public DefaultsChoice CreateChoice(IReadOnlyList<StoredRule> stored)
     {
         var differing =
             from rule in Rules
-            where _weighted.Contains(rule.Key) && (rule.Value.Enabled || !Settings.GetSection(rule.Key).Exists())
+            where DefaultRules.IsWeighted(rule.Key) && (rule.Value.Enabled || !Settings.GetSection(rule.Key).Exists())
                 && FindConfigured(rule.Key, stored)?.ToNamed().Rule != rule.Value.ToDefinition()
             select rule.Key;
         return stored.Count == 0
-            ? new DefaultsChoice { State = "current" }
+            ? new DefaultsChoice { State = "current", EarlierState = "current" }
             : new DefaultsChoice { State = "offered", Frozen = IsChanged(stored) ? [.. differing] : [] };
     }
 
@@ -41,8 +40,8 @@ internal sealed class ConfiguredRules(IOptions<FraudOptions> options, IConfigura
         let code = configured.Key
         let rule = Select(code, configured.Value, choice, stored)
 
-        // A new shop has the weighted rules as retired versions, so that programs can still refer to them.
-        from changed in stored.Count == 0 && !rule.Enabled && _weighted.Contains(code)
+        // A new shop has the earlier defaults as retired versions, so that programs can still refer to them.
+        from changed in stored.Count == 0 && !rule.Enabled && DefaultRules.Earlier.ContainsKey(code)
             ? RuleLifecycle.Retire(RuleLifecycle.Draft(code, rule.ToDefinition(), null, Author, now), Author, now)
                 .Changed
             : RuleLifecycle.ApplyConfiguration(code, rule, [.. stored.Where(one => one.Code == code)], now)
@@ -62,9 +61,9 @@ internal sealed class ConfiguredRules(IOptions<FraudOptions> options, IConfigura
             settings.Bind(rule);
         }
 
-        return choice.IsGraded || settings.Exists()
-            ? rule
-            : rule with { Enabled = _weighted.Contains(code) && (!isFrozen || kept is not null) };
+        return choice.IsInUse || settings.Exists() ? rule
+            : choice.HadGraded ? rule with { Enabled = DefaultRules.WasGraded(code, Settings) }
+            : rule with { Enabled = DefaultRules.IsWeighted(code) && (!isFrozen || kept is not null) };
     }
 }
 
@@ -73,12 +72,17 @@ internal sealed record DefaultsChoice
 {
     public required string State { get; init; }
 
+    /// <summary>The shop's response to the earlier graded defaults. Without those, it has the weighted ones.</summary>
+    public string EarlierState { get; init; } = "offered";
+
     public string? ProposedBy { get; init; }
 
     /// <summary>The weighted defaults that a shop with changed rules had in another form, or not at all.</summary>
     public string[] Frozen { get; init; } = [];
 
-    public bool IsGraded => State is "current" or "accepted";
+    public bool IsInUse => State is "current" or "accepted";
+
+    public bool HadGraded => EarlierState is "current" or "accepted";
 
     public bool IsOpen => State is "offered" or "proposed";
 }

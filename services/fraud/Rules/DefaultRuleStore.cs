@@ -23,8 +23,10 @@ internal sealed class DefaultRuleStore(ChangeLogStore changes, ConfiguredRules c
         string by, Func<DefaultsChoice, bool, ChangeResult<DefaultsChoice>> move, CancellationToken cancellation)
     {
         const string Save = """
-            insert into default_rules (state, proposed_by, frozen) values (@State, @ProposedBy, @Frozen)
-            on conflict (is_only_row) do update set state = excluded.state, proposed_by = excluded.proposed_by
+            insert into default_rules (merged, state, proposed_by, frozen)
+            values (@State, @EarlierState, @ProposedBy, @Frozen)
+            on conflict (is_only_row) do update
+            set merged = excluded.merged, state = excluded.state, proposed_by = excluded.proposed_by
             """;
 
         return changes.RunAsync<ChangeResult<DefaultsOffer>>(
@@ -37,7 +39,8 @@ internal sealed class DefaultRuleStore(ChangeLogStore changes, ConfiguredRules c
                     return new(null, rejection);
                 }
 
-                if (before.IsGraded && !after.IsGraded && await changes.RequireSecondPersonAsync(
+                var isRollback = (before.IsInUse && !after.IsInUse) || before.HadGraded != after.HadGraded;
+                if (isRollback && await changes.RequireSecondPersonAsync(
                     connection, ("default rules", null), ("rolled back", by, now), cancellation) is { } waiting)
                 {
                     return new(null, waiting);
@@ -65,7 +68,9 @@ internal sealed class DefaultRuleStore(ChangeLogStore changes, ConfiguredRules c
     {
         var stored = await RuleStore.ReadAllAsync(connection, cancellation);
         var choice = await connection.QuerySingleOrDefaultAsync<DefaultsChoice>(
-            "select state, proposed_by, frozen from default_rules", null, cancellation);
+            "select merged as state, state as earlier_state, proposed_by, frozen from default_rules",
+            null,
+            cancellation);
         return (choice ?? configured.CreateChoice(stored), stored);
     }
 

@@ -12,8 +12,17 @@ internal sealed record NamedFeature(string Name, string Description, string Form
 /// </remarks>
 internal static class NamedFeatures
 {
+    private const string Orders = "{0}_purchases_1d_with_this - {0}_failures_1d";
+
+    private const string PlaceFraud = "if({0}_known_frauds >= 1 and not trusted_{0},"
+        + " if(max({0}_buyers_30d_with_this, {0}_established_buyers) > 4 * {0}_known_frauds,"
+        + " {0}_stranger_factor, 1), 0)";
+
+    private static readonly string[] _buyer = ["card", "customer", "mailbox"];
+    private static readonly string[] _person = ["customer", "mailbox", "phone"];
+
     public static IReadOnlyList<NamedFeature> All { get; } =
-        [.. Payment(), .. Goods(), .. Buyer(), .. Places(), .. Reuse(), .. Limits(), .. Declines()];
+        [.. Payment(), .. Goods(), .. Buyer(), .. Places(), .. Record(), .. Reuse(), .. Limits(), .. Declines()];
 
     private static NamedFeature[] Payment() =>
     [
@@ -87,6 +96,31 @@ internal static class NamedFeatures
             "min(if(own_card, 2.5, 1), 1 + 0.7 * log(1 + coalesce(customer_settled_payments, 0)))"),
     ];
 
+    private static NamedFeature[] Record() =>
+    [
+        new("proven_buyer", "The buyer has their own card and device, or one of them and an old account without fraud.",
+            "(own_card and own_device) or (is_guest <= 0 and customer_settled_payments >= 1"
+            + " and customer_known_frauds <= 0"
+            + " and (own_device or (own_card and is_missing(device) and not goods_diverted)))"),
+        new("orders_today", "The orders within a day with this card, account or mailbox, without declined ones.",
+            $"if(is_missing(coalesce({ForEach(_buyer, "{0}_failures_1d", ", ")})),"
+            + $" coalesce({ForEach(["phone", "device", "address"], Orders, ", ")}),"
+            + $" max({ForEach(_buyer, $"coalesce({Orders}, 0)", ", ")}))"),
+        new("repeat_points", "Grows with a day's orders and their size, but slowly or not at all for a regular.",
+            "if(new_buyer, if(orders_today >= 3, 6 + size_points, min(3.3, 1 + 2 * size_points)),"
+            + $" if(({ForEach(_buyer, "{0}_settled_payments >= 1", " or ")}) and not goods_diverted, 0,"
+            + " min(6, 0.5 * (orders_today - 2) + size_points)))"),
+        new("last_fraud_days", "Days since the last fraud of the account, mailbox, phone, device or address.",
+            $"min({ForEach([.. _person, "device", "address"], "coalesce({0}_fraud_age_days, 365)", ", ")})"),
+        new("own_fraud_factor", "1 if a known fraud points to this buyer, and less if it only shares a busy place.",
+            $"if({ForEach(_person, "{0}_known_frauds >= 1", " or ")}, 1,"
+            + $" max({ForEach(["device", "address"], PlaceFraud, ", ")}))"),
+        new("declined_among_few", "A card was declined as stolen at a phone, device or address that few buyers use.",
+            $"({ForEach(["phone", "device", "address"], "{0}_buyers_30d_with_this <= 3 * {0}_fraud_declines", " or ")}"
+            + " or ip_buyers_7d_with_this <= 3 * ip_fraud_declines)"
+            + " and not (trusted_device or trusted_ip or trusted_address)"),
+    ];
+
     private static NamedFeature[] Places() =>
     [
         new("address_is_clean", "Payments for this address were rarely declined, and rarely failed a check.",
@@ -99,6 +133,14 @@ internal static class NamedFeatures
         new("workplace_points", "The most that sharing adds at a workplace. Haste and missing bank checks raise it.",
             "if(passed_checks, 1, 1.7) + if(address_buyers_1h_with_this >= 5, 1.2, 0)"
             + " + if(ships_elsewhere, 0, 0.5 + size_points)"),
+        new("known_place", "The address or device is on a trusted list, or regulars share the address.",
+            "(trusted_address or trusted_device or trusted_ip or address_established_buyers >= 5"
+            + " or (address_buyers_30d_with_this >= 3 and address_familiar_share >= 0.2)) and not failed_a_check"),
+        new("personal_device", "At most three buyers used this device within 30 days.",
+            "device_buyers_30d_with_this <= 3"),
+        new("new_drop_address", "The goods go elsewhere, to an address without a history that few buyers use.",
+            "ships_elsewhere and address_buyers_30d_with_this <= 3 and address_settled_payments <= 0"
+            + " and not trusted_address"),
         new("ip_is_gateway", "Many buyers have paid through this IP address without trouble, as through a server.",
             "ip_allowed_buyers >= if(buys_gift_cards, 20, 8) and ip_failures_1d <= 3 + 0.25 * ip_payments_1d"),
         new("ip_keeps_failing", "No device is known, and a third of the day's payments from this IP address failed.",
@@ -119,6 +161,10 @@ internal static class NamedFeatures
         Score("customer", "max(customer_cards_unusual, coalesce(customer_cardholders_unusual, 0))"),
         Score("mailbox", $"max({CardsOrBuyers("mailbox")}, coalesce(mailbox_cardholders_unusual, 0))"),
         Score("phone", CardsOrBuyers("phone")),
+        new("buyer_reuse_score", "How unusual the number of cards with this account, mailbox or phone number is.",
+            "max(coalesce(customer_reuse_score, 0), coalesce(mailbox_reuse_score, 0),"
+            + " if(passed_3ds or phone_cards_30d_with_this == 1, 0,"
+            + " coalesce(phone_reuse_score * phone_stranger_factor, 0)))"),
         Score("device", $"{CardsOrBuyers("device")} - {Household("device")}"),
         Score("address", "max(address_cards_unusual, 0.75 * address_buyers_unusual)"
             + " - if(ships_to_billing and not address_check_failed >= 1, 0.7, 0)"),
@@ -149,6 +195,11 @@ internal static class NamedFeatures
     private static NamedFeature[] Declines() =>
     [
         DeclineScore("card"), DeclineScore("customer"), DeclineScore("mailbox"), DeclineScore("device"),
+        new("buyer_decline_score", "How unusual the declines with this card, account, mailbox or device are.",
+            $"max({ForEach([.. _buyer, "device"], "coalesce({0}_decline_score, 0)", ", ")})"),
+        new("orders_keep_failing", "A buyer whose card is not known keeps starting orders that are declined.",
+            "declines_today + coalesce(is_declined, 0) >= if(amount_over_shop_median < 0.6, 3, 4)"
+            + " and purchases_today >= 4 and is_missing(card) and not tries_another_card"),
         new("declines_are_excused", "The buyer is evidently the cardholder, and is not guessing the card's details.",
             "passed_3ds or ((at_home or nothing_to_gain or tries_another_card) and not card_failed_checks_1h >= 3)"),
         new("newcomer", "A new buyer who is not retrying their own declined payments.",
@@ -164,6 +215,9 @@ internal static class NamedFeatures
             "not (passed_3ds or bystander) and (amount_over_shop_median < 0.4"
             + " or (shop_failures_10m >= 0.75 * shop_payments_10m and like_the_declines))"),
     ];
+
+    private static string ForEach(string[] identifiers, string term, string separator) =>
+        string.Join(separator, identifiers.Select(name => term.Replace("{0}", name, StringComparison.Ordinal)));
 
     private static NamedFeature Score(string identifier, string formula) => new(
         $"{identifier}_reuse_score",

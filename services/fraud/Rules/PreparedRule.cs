@@ -11,6 +11,7 @@ internal sealed class PreparedRule
 {
     private const double MaxPoints = 20;
     private const string Unusual = "{unusual}";
+    private const string Facts = "{facts}";
 
     private readonly CompiledRule? _points;
 
@@ -79,6 +80,11 @@ internal sealed class PreparedRule
             text = text.Replace(Unusual, DescribeUnusual(slots.Facts.Vector), StringComparison.Ordinal).TrimEnd();
         }
 
+        if (text.Contains(Facts, StringComparison.Ordinal))
+        {
+            text = text.Replace(Facts, DescribeFacts(slots), StringComparison.Ordinal);
+        }
+
         foreach (var feature in _placeholders)
         {
             text = text.Replace(
@@ -108,6 +114,15 @@ internal sealed class PreparedRule
         .OrderByDescending(name => vector.GetValueOrDefault(name))
         .Select(name => SignalDescriptions.Explain(name, vector))
         .FirstOrDefault(sentence => sentence is not null);
+
+    // Describes each stored feature that the condition compares with a number, if the comparison is true.
+    private string DescribeFacts(FactSlots slots) => string.Join(' ', (
+        from condition in Compiled.Explain(slots.ViewFor(Compiled)).Conditions
+        where condition is { Holds: true, Value: not null, Features: [{ Number: not null }] }
+        let feature = condition.Features[0]
+        where PaymentVector.Names.Contains(feature.Name)
+        select FeatureDescriptions.Sentence(feature.Name, feature.Number!.Value, double.NaN, _currency ?? "EUR"))
+        .Distinct());
 
     private string Format(double number, bool isMoney) => isMoney
         ? ReasonFormat.Money(number, _currency!)

@@ -14,9 +14,6 @@ internal static class RiskCombiner
 {
     private const string Authentication = "authentication";
 
-    // Keeps log-odds finite.
-    private const double MaxProbability = 0.999999;
-
     /// <summary>Decides a payment. The result depends only on the arguments.</summary>
     /// <param name="rules">The rules.</param>
     /// <param name="facts">The payment, with the model's prediction if there is one.</param>
@@ -27,9 +24,15 @@ internal static class RiskCombiner
         var amount = (long)(facts.Vector.GetValueOrDefault("amount") ?? 0);
         var isAuthenticated = facts.Vector.GetValueOrDefault(PaymentVector.Authenticated) >= 1;
         var byRules = rules.Evaluate(facts, policy.ReviewThreshold(amount, isAuthenticated));
+        if (byRules.Decision == FraudDecision.Block && facts.HasWeakCard
+            && rules.Evaluate(facts.WithoutCard()).Decision != FraudDecision.Block)
+        {
+            byRules = byRules with { Decision = FraudDecision.Review };
+        }
+
         var isCleared = byRules.Action == RuleAction.Allow;
         var estimate = rules.IsGraded ? byRules.Probability : (double?)null;
-        var byModel = isCleared ? null : AdjustModel(facts, policy, estimate, amount, isAuthenticated);
+        var byModel = isCleared ? null : GetOpinion(facts, policy, isAuthenticated);
         var modelLeads = byModel is not null && (byModel.Decision == byRules.Decision
             ? byModel.Score > byRules.Probability
             : byModel.Decision > byRules.Decision);
@@ -74,7 +77,7 @@ internal static class RiskCombiner
             {
                 Probability = probability,
                 Level = RiskLevel.From(probability, decision),
-                Calibrated = modelLeads && byModel!.Credibility is null,
+                Calibrated = modelLeads,
                 ExpectedLoss = (long)Math.Round(probability * policy.Loss(amount, isAuthenticated)),
                 Threshold = modelLeads || byRules.Action == RuleAction.Score ? Math.Round(threshold, 6) : null,
                 Source = modelLeads ? "model" : "rules",
@@ -88,29 +91,19 @@ internal static class RiskCombiner
         IEnumerable<FraudReason> reasons, ModelPrediction model, double? estimate) => estimate is not { } byRules
         ? reasons
         : reasons.OrderByDescending(reason => ModelReasons.Includes(reason)
-            ? (reason.Contribution * (model.Credibility ?? 1)) ?? (LogOdds.From(model.Score) - LogOdds.From(byRules))
+            ? reason.Contribution ?? (LogOdds.From(model.Score) - LogOdds.From(byRules))
             : Math.Max(0, reason.Contribution ?? 0));
 
     // Returns the prediction as it counts, or null if it does not.
-    private static ModelPrediction? AdjustModel(
-        PaymentFacts facts, CostPolicy policy, double? estimate, long amount, bool isAuthenticated)
-    {
-        if (facts.Opinion is not { } prediction || facts.ClearedReasons.Contains(ModelReasons.Prefix)
-            || (isAuthenticated && prediction.Decision == FraudDecision.Allow && !policy.IsLegacy))
+    private static ModelPrediction? GetOpinion(PaymentFacts facts, CostPolicy policy, bool isAuthenticated) =>
+        facts.Opinion switch
         {
-            return null;
-        }
-
-        if (prediction.Credibility is not { } credibility || estimate is not { } byRules || prediction.Score <= byRules)
-        {
-            return prediction;
-        }
-
-        var score = LogOdds.ToProbability((credibility * LogOdds.From(Math.Min(prediction.Score, MaxProbability)))
-            + ((1 - credibility) * LogOdds.From(Math.Max(byRules, 1 - MaxProbability))));
-        var isReleased = policy.Decide(score, amount, isAuthenticated) == FraudDecision.Allow;
-        return prediction with { Score = score, Decision = isReleased ? FraudDecision.Allow : prediction.Decision };
-    }
+            _ when facts.ClearedReasons.Contains(ModelReasons.Prefix) => null,
+            { Decision: FraudDecision.Allow } when isAuthenticated && !policy.IsLegacy => null,
+            { Decision: FraudDecision.Block } opinion when facts.HasWeakCard =>
+                opinion with { Decision = FraudDecision.Review },
+            var opinion => opinion,
+        };
 
     private static bool CanStepUp(PaymentFacts facts) =>
         facts.CanStepUp && !facts.Texts.ContainsKey(Authentication)

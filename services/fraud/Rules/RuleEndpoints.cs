@@ -151,7 +151,10 @@ internal static class RuleEndpoints
 
         var draft = await store.DraftAsync(
             request.Code!, definition, request.Note, ApiErrors.GetCallerName(user), cancellation);
-        return TypedResults.Created($"/v1/rules/{draft.Code}/versions/{draft.Version}", draft.WithDescription());
+        var warnings = linter.FindWarnings(draft.When);
+        return TypedResults.Created(
+            $"/v1/rules/{draft.Code}/versions/{draft.Version}",
+            draft.WithDescription() with { Warnings = warnings is [] ? null : warnings });
     }
 
     private static Dictionary<string, string[]> ValidateDraft(
@@ -187,7 +190,8 @@ internal static class RuleEndpoints
         var compiled = request.Points is { } points
             ? CompiledCondition.CompilePoints(points)
             : CompiledCondition.Compile(request.When, request.Expression);
-        return TypedResults.Ok(ValidationResponse.From(await linter.LintAsync(compiled, cancellation)));
+        var response = ValidationResponse.From(await linter.LintAsync(compiled, cancellation));
+        return TypedResults.Ok(response with { Warnings = linter.FindWarnings(compiled.When) });
     }
 
     private static async Task<Results<Ok<Explanation>, ValidationProblem, ProblemHttpResult>> ExplainRule(

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Ecom.Fraud.Counters;
 using Ecom.Fraud.Lists;
 using Ecom.Rules.Syntax;
@@ -25,6 +26,14 @@ internal sealed class RuleLinter(ListStore lists, CounterCache counters, Shop sh
         ];
         return problems.Length == 0 ? condition : condition with { Rule = null, Diagnostics = problems };
     }
+
+    /// <summary>Returns a message for each amount that has decimals but no currency.</summary>
+    public string[] FindWarnings(string condition) =>
+    [
+        .. ConditionAmounts.Find(condition).Where(amount => amount.Scale > 0).Select(amount => string.Create(
+            CultureInfo.InvariantCulture,
+            $"{amount} has no currency, so it is in minor units. You probably mean {amount} {shop.BaseCurrency}.")),
+    ];
 
     /// <summary>Returns a message for each unknown placeholder in a reason text.</summary>
     public async Task<string[]> LintTextAsync(string text, CancellationToken cancellation) =>

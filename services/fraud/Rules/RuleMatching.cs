@@ -33,7 +33,7 @@ internal static partial class RuleMatching
     public static IReadOnlyList<string> Validate(string text) =>
     [
         .. Braces().Matches(text).Select(match => match.Groups["name"].Value)
-            .Where(name => name is not ("value" or "threshold" or "unusual")
+            .Where(name => name is not ("value" or "threshold" or "unusual" or "facts")
                 && RuleSchema.Language.Schema.Find(name) is null)
             .Select(name => RuleSchema.Language.Schema.FindNearest(name) switch
             {

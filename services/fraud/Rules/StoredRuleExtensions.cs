@@ -4,7 +4,7 @@ namespace Ecom.Fraud.Rules;
 internal static class StoredRuleExtensions
 {
     public static StoredRule WithDescription(this StoredRule rule) =>
-        rule with { Description = RuleDescriptions.Find(rule.Code, rule.When) };
+        rule with { Description = DefaultRules.Describe(rule.Code, rule.When) };
 
     public static NamedRule ToNamed(this StoredRule rule) => new()
     {

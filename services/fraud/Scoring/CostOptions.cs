@@ -55,9 +55,7 @@ internal sealed class CostOptions
     [Range(0.0, 1.0)]
     public double StepUpAbandonment { get; init; } = 0.1;
 
-    /// <summary>
-    /// The number of frauds that a model must have been trained on to block a payment and to count in full.
-    /// </summary>
+    /// <summary>The number of frauds that a model must have been trained on to block a payment.</summary>
     [Range(0, int.MaxValue)]
     public int MinFraudsToBlock { get; init; } = 500;
 

@@ -45,12 +45,6 @@ internal static class CostPolicyExtensions
                 : FraudDecision.Allow;
         }
 
-        /// <summary>Returns the weight of a model trained on so many frauds, or null if they suffice.</summary>
-        /// <remarks>It has a floor, so that any model can tip a doubtful payment.</remarks>
-        public double? GetCredibility(long frauds) => frauds >= policy.MinFraudsToBlock
-            ? null
-            : Math.Max(0.15, Math.Round((double)frauds / policy.MinFraudsToBlock, 2));
-
         /// <summary>Returns what the shop loses if it takes a fraudulent payment.</summary>
         public double Loss(long amount, bool isAuthenticated = false) =>
             ((policy.LossShare * amount) + policy.DisputeFee)

@@ -37,7 +37,6 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
                 Version = version,
                 Score = score,
                 Anomaly = model.Anomaly(row),
-                Credibility = policy.GetCredibility(model.TrainedOn.Frauds),
                 Decision = Decide(score, policy, amount, vector.GetValueOrDefault(PaymentVector.Authenticated) >= 1),
             },
             this,
@@ -60,7 +59,7 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
     // A model is overconfident about payments unlike its few examples, and cannot weigh a check that it has not seen.
     private FraudDecision Decide(double score, CostPolicy policy, long amount, bool isAuthenticated)
     {
-        var isProven = policy.GetCredibility(model.TrainedOn.Frauds) is null;
+        var isProven = model.TrainedOn.Frauds >= policy.MinFraudsToBlock;
         if (isAuthenticated && !policy.IsLegacy && !(isProven && _knowsAuthentication))
         {
             return FraudDecision.Allow;

@@ -173,7 +173,6 @@ internal sealed class AssessBody
                 && (Placeholders.Contains(text) || name switch
                 {
                     "customerId" or "anonymousId" => Placeholders.IsGuest(text) || Placeholders.IsGuestNumber(text),
-                    "cardFingerprint" => PersonalData.IsMaskedCard(text),
                     "ip" => PersonalData.IsLocalAddress(text) || PersonalData.IsPrivateAddress(text),
                     _ => false,
                 });

@@ -60,7 +60,7 @@ internal sealed record AssessRequest
     /// <summary>The card's keyed hash, as 32 hexadecimal digits, in place of its number or fingerprint.</summary>
     public string? CardHash { get; init => field = CleanText.Clean(value); }
 
-    /// <summary>The card number. It is hashed immediately.</summary>
+    /// <summary>The card number, in full or masked as 411111******1111. It is hashed immediately.</summary>
     public string? CardNumber { get; init => field = CleanText.Clean(value); }
 
     /// <summary>The payment processor's identifier for the card, if the card number is not available.</summary>
@@ -199,7 +199,11 @@ internal sealed record AssessRequest
         Check(
             "cardNumber",
             CardNumber is null || personal.CardNumber(CardNumber) is not null,
-            "Not a card number: it must have 12 to 19 digits.");
+            "Not a card number: it must have 12 to 19 digits, or show its first six and last four.");
+        Check(
+            "cardFingerprint",
+            CardFingerprint is null || personal.Card(CardFingerprint) is not null,
+            "A masked number must show its first six and last four digits.");
         Check("ip", Ip is null || personal.Ip(Ip) is not null, "Not an IP address.");
         Check("email", Email is null || personal.Email(Email) is not null, "Not an e-mail address.");
         Check(
@@ -230,7 +234,7 @@ internal sealed record AssessRequest
         var range = lookups.FindCard(PaymentChecks.ExtractLongBin(CardNumber) ?? CardBin);
         var ip = personal.Ip(Ip);
         var email = personal.Email(Email);
-        var named = personal.CardNumber(CardNumber) ?? personal.Card(CardFingerprint);
+        var named = PersonalData.ChooseCard(personal.CardNumber(CardNumber), personal.Card(CardFingerprint));
         var card = CardHash ?? named?.Hash;
         var amount = GetAmount(baseCurrency);
         return new PaymentAttempted

@@ -141,7 +141,7 @@ internal sealed class EvidenceWriter(
             update decisions
             set customer_id = @CustomerId, is_guest = @IsGuest, anonymous_id = @AnonymousId, card_hash = @CardHash,
                 device_id = @DeviceId, ip_hash = @IpHash, gift_cards = @giftCards, texts = @texts::jsonb,
-                packed_vector = @vector, vector = null, familiar = familiar or @familiar
+                packed_vector = @vector, vector = null, familiar = familiar or @familiar, own_card = @ownCard
             where payment_id = @PaymentId;
             update labels set published = false where payment_id = @PaymentId and counted is not null
             """;
@@ -159,6 +159,7 @@ internal sealed class EvidenceWriter(
             texts = JsonSerializer.Serialize(decision.Texts),
             vector = await vectors.PackAsync(decision.Vector, cancellation),
             familiar = PaymentVector.IsFamiliar(decision.Vector),
+            ownCard = PaymentVector.IsOwnCard(decision.Vector),
         };
         await connection.ExecuteAsync(Sql, arguments, cancellation);
         await CounterWriter.RecountAsync(connection, [payment.PaymentId], cancellation);

@@ -155,7 +155,7 @@ internal sealed class FraudEngine
             var frauds = await _fallback.ReadStatesAsync(all, cancellation);
             foreach (var pending in round)
             {
-                var vector = _features.CreateVectorWithoutHistory(pending.Event, frauds, pending.Ring);
+                var vector = _features.CreateVectorWithoutHistory(pending.Event, frauds, pending.Ring, pending.Recent);
                 pending.Decide(Evaluate(pending, vector, isDegraded: true, withoutHistory: true));
             }
 
@@ -164,13 +164,16 @@ internal sealed class FraudEngine
 
         foreach (var (pending, keys) in round.Zip(entities))
         {
-            var vector = _features.CreateVector(pending.Event, [.. keys.Select(key => states[key])], pending.Ring);
+            var vector = _features.CreateVector(
+                pending.Event, [.. keys.Select(key => states[key])], pending.Ring, pending.Recent);
             pending.Decide(Evaluate(pending, vector, isDegraded: !isIntact || pending.IsHistoryBehind));
+            var counted = pending.Decision!.ToCounted(pending.Event);
+            pending.Recent?.Add(counted);
 
             // Widely shared entities, such as the e-mail domain, have no lock, but the next payment must see this one.
             foreach (var shared in pending.IsErased ? [] : keys.Where(key => readers[key] > 1))
             {
-                states[shared].Add(pending.Decision!.ToCounted(pending.Event));
+                states[shared].Add(counted);
             }
         }
     }

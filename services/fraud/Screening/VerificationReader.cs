@@ -34,7 +34,8 @@ internal sealed class VerificationReader(
             var decision = row.ToDecision(vector);
             var hasFirstVector = decision.Revisions.All(revision => revision.AddedFields is []);
             var first = decision.GetFirst();
-            items.Add(Describe(first, hasFirstVector ? await IsSameAsync(first, cancellation) : null));
+            var isRepeatable = hasFirstVector && first.Prediction?.Credibility is null;
+            items.Add(Describe(first, isRepeatable ? await IsSameAsync(first, cancellation) : null));
         }
 
         return new VerificationPage
@@ -157,8 +158,8 @@ internal sealed record VerifiedDecision
     public required int? ModelVersion { get; init; }
 
     /// <summary>
-    /// Whether the model, policy and rules of that time give the same result again. Null if they were not stored
-    /// because an earlier release made the decision, or if a later report has added to its features.
+    /// Whether the model, policy and rules of that time give the same result again. Null if an earlier release did not
+    /// store them or counted the model only in part, or if a later report has added to the features.
     /// </summary>
     public required bool? Same { get; init; }
 }

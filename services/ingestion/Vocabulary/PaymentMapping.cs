@@ -29,8 +29,8 @@ internal sealed class PaymentMapping(
         var lenient = properties.Lenient;
         var number = lenient.Known(
             "card_number", personal.CardNumber(lenient.Text("card_number")), Reasons.CardNumberInvalid);
-        var card = number ?? lenient.Known(
-            "card_fingerprint", personal.Card(lenient.Identifying("card_fingerprint")), Reasons.CardNumberInvalid);
+        var card = PersonalData.ChooseCard(number, lenient.Known(
+            "card_fingerprint", personal.Card(lenient.Identifying("card_fingerprint")), Reasons.CardNumberInvalid));
         var bin = Checked(lenient, "card_bin", PaymentChecks.Bin);
         var numberStart = personal.Derive(lenient.Text("card_number"), PaymentChecks.ExtractLongBin);
         var range = lookups.FindCard(numberStart ?? bin);

@@ -8,9 +8,10 @@ using Ecom.Training.Tasks;
 namespace Ecom.Training.Data;
 
 /// <summary>Payments with their timestamped labels, in an order that does not depend on their arrival.</summary>
-internal sealed class PaymentHistory
+internal sealed record PaymentHistory
 {
     private const int ReportInterval = 50_000;
+    private const double MatureShare = 0.9;
 
     private readonly Payment[] _payments;
     private readonly float[] _values;
@@ -43,6 +44,9 @@ internal sealed class PaymentHistory
         };
     }
 
+    /// <summary>Whether each payment counts with its current label, however late that arrived.</summary>
+    public bool HasHindsight { get; private init; }
+
     /// <summary>Names of the features in the order of a vector.</summary>
     public IReadOnlyList<string> Names { get; }
 
@@ -55,10 +59,13 @@ internal sealed class PaymentHistory
     public required TimeSpan LabelMaturity { get; init; }
 
     /// <summary>Just after the newest payment or label, milliseconds since 1970.</summary>
-    public long NowMs { get; }
+    public long NowMs { get; private init; }
 
     /// <summary>All payments with their current labels.</summary>
-    public FraudTable All { get; }
+    public FraudTable All { get; private init; }
+
+    /// <summary>The number of payments that are known as fraud.</summary>
+    public int Frauds => All.FraudKnownMs.Count(known => known != FraudTable.Never);
 
     /// <summary>Scores of the rules, in the order of <see cref="All"/>.</summary>
     public IReadOnlyList<double> RuleScores => Array.ConvertAll(_payments, payment => payment.Score);
@@ -103,6 +110,13 @@ internal sealed class PaymentHistory
     /// </summary>
     public FraudTable KnownAt(long instantMs)
     {
+        if (HasHindsight)
+        {
+            var end = All.FirstAt(instantMs);
+            var (values, times, labels) = (All.Rows(..end), All.AtMs[..end], All.FraudKnownMs[..end]);
+            return All with { Values = values, AtMs = times, FraudKnownMs = labels };
+        }
+
         var before = Array.FindIndex(_payments, payment => payment.AtMs >= instantMs);
         var kept = _payments.AsSpan(0, before < 0 ? _payments.Length : before).ToArray().Index()
             .Where(row => !row.Item.Refused || row.Item.HasLabelAt(instantMs))
@@ -115,6 +129,32 @@ internal sealed class PaymentHistory
             FraudKnownMs = Array.ConvertAll(kept, row => row.Item.FraudKnownMs(instantMs)),
         };
     }
+
+    /// <summary>Returns the history up to its last mature payment, as if no label had come late.</summary>
+    /// <param name="maturity">
+    /// The age from which a payment is mature, or null for the time within which most of its frauds became known.
+    /// </param>
+    public PaymentHistory WithHindsight(TimeSpan? maturity)
+    {
+        long[] delays =
+        [
+            .. All.FraudKnownMs.Zip(All.AtMs).Where(one => one.First != FraudTable.Never)
+                .Select(one => Math.Max(0, one.First - one.Second)).Order(),
+        ];
+        var ageMs = (long)(maturity?.TotalMilliseconds
+            ?? Math.Min(LabelMaturity.TotalMilliseconds, delays[(int)(MatureShare * delays.Length)]));
+        var known = All.FraudKnownMs.Zip(All.AtMs, (label, at) => label == FraudTable.Never ? label : at);
+        return this with
+        {
+            HasHindsight = true,
+            NowMs = Math.Min(NowMs - ageMs, All.AtMs[^1] + 1),
+            All = All with { FraudKnownMs = [.. known] },
+        };
+    }
+
+    /// <summary>Limits the days for testing or calibration. With hindsight, each gets at most a quarter.</summary>
+    public int LimitSpan(int days) =>
+        HasHindsight ? (int)Math.Clamp((NowMs - All.AtMs[0]) / TimeSpan.MillisecondsPerDay / 4, 1, days) : days;
 
     private ReadOnlyMemory<float> GetValues(int[] rows)
     {

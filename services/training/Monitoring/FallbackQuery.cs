@@ -1,6 +1,7 @@
 using Ecom.Algorithms.Recommendation;
 using Ecom.Storage.Postgres;
 using Ecom.Training.Models;
+using Ecom.Training.Runs;
 using Ecom.Training.Trainers.Fraud;
 using Ecom.Training.Trainers.Recommenders;
 using Npgsql;
@@ -8,11 +9,33 @@ using Npgsql;
 namespace Ecom.Training.Monitoring;
 
 /// <summary>
-/// Detects a simple model that an import or the demo trained in case the blend or the fraud trees produced no champion.
-/// With more data, those may win.
+/// Finds the simple model that stands in for the blend or the fraud trees when those produce no champion. With more
+/// data, they may win.
 /// </summary>
 internal static class FallbackQuery
 {
+    /// <summary>Returns the run for a baseline that beat both the fraud trees and the champion, or null.</summary>
+    /// <remarks>An import and the demo request that run themselves.</remarks>
+    public static NewRun? FindBetterBaseline(FinishedTraining finished, VersionRow? champion)
+    {
+        const string Logistic = FraudLogisticTrainer.TrainerName;
+        var (run, result, metric) = (finished.Run, finished.Result, finished.Trainer.Metric);
+        var isBest = result.Baselines.GetValueOrDefault(Logistic)?[metric] is { } value
+            && value > Math.Max(result.Metrics[metric], result.Champion?[metric] ?? 0)
+            && result.Baselines.Values.All(other => value >= other[metric]);
+        return !isBest || run.Reason is "import" or "demo" || champion?.Trainer == Logistic ? null : new NewRun
+        {
+            RunId = Guid.NewGuid(),
+            Trainer = Logistic,
+            Model = run.Model,
+            Reason = "baseline",
+            RequestedBy = run.RequestedBy,
+            Options = ((FraudOptions)Challenge.ReadOptions(finished.Trainer, run.Options)).ToBaseline().ToJson(),
+            IgnoreDataChecks = run.IgnoreDataChecks,
+            TraceParent = run.TraceParent,
+        };
+    }
+
     /// <summary>Returns the configuration that the champion substitutes for.</summary>
     /// <returns>
     /// Null if the champion is not a fallback, or if someone requested its configuration or promoted its trainer
@@ -27,12 +50,12 @@ internal static class FallbackQuery
             )
             select earlier.options::text
             from recipe
-            join runs earlier on earlier.trainer = @preferred and earlier.reason = recipe.reason
+            join runs earlier on earlier.trainer = @preferred and recipe.reason in (earlier.reason, 'baseline')
                 and earlier.position < recipe.position
-            where recipe.reason in ('import', 'demo')
+            where recipe.reason in ('import', 'demo', 'baseline')
               and not exists (
                 select from recipe
-                where reason not in ('import', 'demo', 'schedule', 'volume', 'drift', 'degradation'))
+                where reason not in ('import', 'demo', 'baseline', 'schedule', 'volume', 'drift', 'degradation'))
               and not exists (
                 select from promotions p
                 join versions v on v.model = p.model and v.version = p.version

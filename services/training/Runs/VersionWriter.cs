@@ -5,6 +5,7 @@ using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Ecom.Training.Drift;
 using Ecom.Training.Models;
+using Ecom.Training.Monitoring;
 using Ecom.Training.Tasks;
 using Ecom.Training.Trainers;
 using Microsoft.Extensions.Options;
@@ -77,6 +78,11 @@ internal sealed class VersionWriter(
         {
             await champions.ReplaceAsync(
                 connection, champion, version, ChampionStore.Gatekeeper, gate.Reason, cancellation);
+        }
+
+        if (FallbackQuery.FindBetterBaseline(finished, champion) is { } baseline)
+        {
+            await runs.QueueAsync(connection, baseline, cancellation);
         }
 
         await transaction.CommitAsync(cancellation);

@@ -134,8 +134,8 @@ public sealed record ModelPrediction
     public double? Anomaly { get; init; }
 
     /// <summary>
-    /// How far a model that was trained on few frauds moves the estimate of graded rules towards its own, from 0 to 1.
-    /// Null if it counts in full.
+    /// The share, from 0 to 1, with which an earlier release counted a model that was trained on few frauds. Null in
+    /// new decisions, where the model counts in full.
     /// </summary>
     public double? Credibility { get; init; }
 

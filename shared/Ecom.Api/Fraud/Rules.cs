@@ -99,6 +99,10 @@ public sealed record StoredRule
     /// <summary>What a default rule looks for, in one sentence. Null if the condition is the shop's own.</summary>
     public string? Description { get; init; }
 
+    /// <summary>What is probably a mistake in a new draft. Absent otherwise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Warnings { get; init; }
+
     /// <summary>The reason for creating this version.</summary>
     public required string? Note { get; init; }
 
@@ -189,6 +193,9 @@ public sealed record ValidationResponse
 
     /// <summary>The errors and their positions.</summary>
     public required IReadOnlyList<Diagnostic> Diagnostics { get; init; }
+
+    /// <summary>What is probably a mistake, although the condition is valid.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
 
     /// <summary>The condition as normalized text, or null if it is invalid.</summary>
     public required string? When { get; init; }

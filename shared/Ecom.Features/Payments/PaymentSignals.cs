@@ -179,7 +179,7 @@ public static class PaymentSignals
         new(new("hour_of_day", "number", "The hour in the shop's time zone"), context =>
             TimeZoneInfo.ConvertTime(DateTimeOffset.FromUnixTimeMilliseconds(context.Payment.AtMs), context.Zone).Hour),
 
-        // Until the median is learned, it is taken to be 50 euros.
+        // Before the first few payments, the median is taken to be 50 euros.
         new(new("amount_over_shop_median", "times", "The amount, divided by the shop's median amount"), context =>
             (context.Payment.Amount ?? 0) / (context.Baselines.MedianAmount ?? (2.5 * context.Payment.SmallAmount))),
     ];

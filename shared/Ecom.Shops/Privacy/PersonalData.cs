@@ -19,6 +19,9 @@ public sealed class PersonalData(byte[] key)
     private const string SealMark = "sealed:";
     private const int HashBytes = 16;
 
+    // The hash carries this mark at its end, so that it stays recognisable wherever it is stored, sent or listed.
+    private const string MaskedCardMark = "00000000";
+
     private static readonly IPNetwork[] _privateNetworks = Array.ConvertAll(
         ["10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "169.254.0.0/16", "fc00::/7", "fe80::/10"],
         (string network) => IPNetwork.Parse(network));
@@ -99,6 +102,7 @@ public sealed class PersonalData(byte[] key)
     }
 
     /// <summary>Returns the hash and scheme of a card number, or null if it has too few or too many digits.</summary>
+    /// <remarks>A masked number with its first six and last four digits gets a <see cref="IsWeakCard"/> hash.</remarks>
     public HashedValue? CardNumber(string? text)
     {
         if (text is null || IsSealed(text))
@@ -107,19 +111,32 @@ public sealed class PersonalData(byte[] key)
         }
 
         var digits = string.Concat(text.Where(char.IsAsciiDigit));
+        if (digits.Length == 10 && IsMaskedCard(text)
+            && text.Replace(" ", "").Replace("-", "") is var compact && compact[..6] + compact[^4..] == digits)
+        {
+            var hash = Hash(PersonalKind.Card, digits);
+            return new HashedValue(hash[..^MaskedCardMark.Length] + MaskedCardMark, Scheme(digits));
+        }
+
         return digits.Length is >= 12 and <= 19
             ? new HashedValue(Hash(PersonalKind.Card, digits), Scheme(digits))
             : null;
     }
 
     /// <summary>Returns the hash of a card that is identified by its number or by a processor's fingerprint.</summary>
-    /// <returns>Null for a masked number, because many cards share the same last digits.</returns>
+    /// <returns>Null for a masked number without its first six digits, because many cards share the rest.</returns>
     /// <remarks>Some senders put the card number in the fingerprint field. It is hashed as a card number.</remarks>
     public HashedValue? Card(string? text) =>
         text is null || IsSealed(text) ? Unseal(text)
-        : IsCardNumber(text) ? CardNumber(text)
-        : IsMaskedCard(text) ? null
+        : IsCardNumber(text) || IsMaskedCard(text) ? CardNumber(text)
         : Opaque(PersonalKind.CardFingerprint, text);
+
+    /// <summary>Returns whether a hash is that of a masked number, which a few cards of one bank share.</summary>
+    public static bool IsWeakCard(string? hash) => hash?.EndsWith(MaskedCardMark, StringComparison.Ordinal) == true;
+
+    /// <summary>Returns the better id of a card: its full number, its fingerprint, or else its masked number.</summary>
+    public static HashedValue? ChooseCard(HashedValue? number, HashedValue? fingerprint) =>
+        number is null || IsWeakCard(number.Hash) ? fingerprint ?? number : number;
 
     /// <summary>Hash of a processor's card fingerprint or of a phone number's digits.</summary>
     public HashedValue? Opaque(PersonalKind kind, string? text)

@@ -72,7 +72,7 @@ public sealed class FraudRuleTests(DemoShop shop)
         await _analyst.PostAsync(
             "fraud", "/v1/assess", new { paymentId = _name, amount = 2500, currency = "GBP", cvcResult = "mismatch" });
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules?search=mismatch");
-        await tab.Card("Bank and provider").GetByText("Bank code mismatch").ClickAsync();
+        await tab.Card("Default rules").GetByText("Bank code mismatch").ClickAsync();
 
         await tab.SeeAsync("security code is wrong. Adds graded points.");
         await tab.SeeAsync("Matched in 30 days");
@@ -86,6 +86,7 @@ public sealed class FraudRuleTests(DemoShop shop)
     {
         await _analyst.PostAsync("fraud", "/v1/rules", Draft);
         await using var tab = await shop.OpenAsync(Roles.Fraud, $"/fraud/rules/{_name}?edit=true");
+        await Expect(tab.Card("Fields").Locator("li button").First).ToHaveTextAsync("amount");
         await tab.Page.GetByLabel("Strength").SelectOptionAsync("points");
         await tab.FillAsync("Points", "log(amont)");
         await tab.FillAsync("Group", "Known devices");

@@ -65,7 +65,8 @@ public sealed class DefaultRuleUpgradeTests(Backends backends) : IClassFixture<B
     [Fact]
     public async Task A_shop_with_unchanged_rules_gets_a_back_test_on_recomputed_features_and_accepts_alone()
     {
-        var released = WeightedRules.Create().ToDictionary(rule => rule.Key, rule => rule.Value.ToDefinition());
+        var released = DefaultRules.Create().Where(rule => DefaultRules.IsWeighted(rule.Key))
+            .ToDictionary(rule => rule.Key, rule => rule.Value.ToDefinition());
         await using var fraud = await UpgradeAsync(released, Attack, []);
         using var team = fraud.CreateClient(Scopes.Fraud);
 
@@ -76,32 +77,25 @@ public sealed class DefaultRuleUpgradeTests(Backends backends) : IClassFixture<B
         Assert.InRange((int)test["offered"]!["caught"]!, 6, 8);
         Assert.Equal(released, await ReadActiveAsync(fraud));
         await team.CallAsync("POST default-rules/accept");
-        Assert.Equal(
-            DefaultRules.Create().Keys.Except(released.Keys).Order(), (await ReadActiveAsync(fraud)).Keys.Order());
+        Assert.Equal(GradedRules.All.Select(rule => rule.Code).Order(), (await ReadActiveAsync(fraud)).Keys.Order());
     }
 
     [Fact]
-    public async Task Unedited_graded_defaults_get_the_new_formulas_and_the_teams_rules_stay()
+    public async Task A_shop_with_the_earlier_graded_rules_keeps_them_until_it_accepts_and_can_roll_back()
     {
-        const string Downgrade = """
-            delete from rules where points is not null and not @released::jsonb ? code;
-            update rules set expression = value ->> 'When', points = value ->> 'Points'
-            from jsonb_each(@released::jsonb) where key = code;
-            update rules set author = 'one', approver = 'other' where code = 'customer_takeover';
-            update rules set state = 'retired', retired_by = 'one', retired_at = now() where code = 'ip_many_cards';
-            """;
-        var released = await File.ReadAllTextAsync(
-            Path.Combine(Repository.Root, "tests/Ecom.UnitTests/Fraud/released-graded-rules.json"));
-        var expected = GradedRules.Create().Where(rule => rule.Key != "ip_many_cards")
+        var file = Path.Combine(Repository.Root, "tests/Ecom.UnitTests/Fraud/released-graded-rules.json");
+        var released = JsonSerializer.Deserialize<Dictionary<string, RuleOptions>>(await File.ReadAllTextAsync(file))!
             .ToDictionary(rule => rule.Key, rule => rule.Value.ToDefinition());
-        expected["customer_takeover"] =
-            JsonNode.Parse(released)!["customer_takeover"].Deserialize<RuleOptions>()!.ToDefinition();
-        await using var fraud = await UpgradeAsync([], "select 1", []);
-        await using var connection = await fraud.Services.GetRequiredService<NpgsqlDataSource>().OpenConnectionAsync();
+        await using var fraud = await UpgradeAsync(
+            released, "insert into default_rules (state, frozen) values ('current', '{}')", [], "054");
+        using var team = fraud.CreateClient(Scopes.Fraud);
 
-        await connection.ExecuteAsync(Downgrade, new { released });
-
-        Assert.Equal(expected, await ReadActiveAsync(fraud));
+        Assert.Equal(released, await ReadActiveAsync(fraud));
+        Assert.Equal("offered", (string?)(await team.CallAsync("GET default-rules"))["state"]);
+        await team.CallAsync("POST default-rules/accept");
+        Assert.Equal(GradedRules.All.Select(rule => rule.Code).Order(), (await ReadActiveAsync(fraud)).Keys.Order());
+        await team.CallAsync("POST default-rules/rollback");
+        Assert.Equal(released, await ReadActiveAsync(fraud));
     }
 
     private static IEnumerable<string> GetCodes(JsonNode offer, string group) =>
@@ -116,20 +110,23 @@ public sealed class DefaultRuleUpgradeTests(Backends backends) : IClassFixture<B
     }
 
     private async Task<ServiceHost> UpgradeAsync(
-        Dictionary<string, RuleDefinition> rules, string sql, Dictionary<string, string?> settings)
+        Dictionary<string, RuleDefinition> rules, string sql, Dictionary<string, string?> settings, string to = "010")
     {
         const string Insert = """
             insert into rules (
                 code, version, state, expression, weight, action, text, author, approver, created_at, activated_at)
             values (@Key, 1, 'active', @When, @Weight, @Action, @Text, 'configuration', 'configuration', now(), now())
             """;
+        const string Grade = "update rules set points = @Points, evidence_group = @Group where code = @Key";
 
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
-        OldDatabase.MigrateTo("010", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
+        OldDatabase.MigrateTo(to, "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
         await using var source = NpgsqlDataSource.Create(database.ConnectionString);
         await using var connection = await source.OpenConnectionAsync();
         await connection.ExecuteAsync(Insert, rules.Select(one =>
             new { one.Key, one.Value.When, one.Value.Weight, Action = one.Value.Action.ToString(), one.Value.Text }));
+        await connection.ExecuteAsync(Grade, rules.Where(one => one.Value.Points is not null)
+            .Select(one => new { one.Key, one.Value.Points, one.Value.Group }).ToArray());
         await connection.ExecuteAsync(sql);
         settings["ConnectionStrings:Postgres"] = database.ConnectionString;
         settings["ConnectionStrings:Redis"] = await backends.CreateRedisDatabaseAsync();

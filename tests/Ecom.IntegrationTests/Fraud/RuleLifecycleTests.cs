@@ -36,7 +36,9 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
         var ring = await ReadAsync<StoredRule[]>(_author, "/v1/rules/device_ring/versions");
 
         // The fixture disables the one rule that depends on the hour.
-        Assert.Equal(["dear_at_night"], WeightedRules.Create().Keys.Except(rules.Rules.Select(rule => rule.Code)));
+        Assert.Equal(
+            ["dear_at_night"],
+            DefaultRules.Earlier.Keys.Where(DefaultRules.IsWeighted).Except(rules.Rules.Select(rule => rule.Code)));
         Assert.Equal(("active", "configuration", 1), (ring[0].State, ring[0].Author, ring.Length));
         Assert.Contains(rules.Features, feature => feature.Name == "card_country");
         var document = await ReadAsync<JsonElement>(_author, "/openapi/v1.json");

@@ -62,6 +62,26 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
         Assert.Single(await RetrainAsync(training));
     }
 
+    [Fact]
+    public async Task A_baseline_that_beats_the_trees_is_trained_and_promoted()
+    {
+        await DecideAsync();
+        await using var training = await TrainingFixture.StartAsync(
+            backends,
+            ("Services:Fraud", fraud.First.Address.ToString()),
+            ("Keys:Own", ServiceHost.GetKey(Scopes.Ops)),
+            ("Training:RetrainPause", "00:00:00"));
+        using var client = Connect(training);
+
+        // One stump sees half of the features, and with this seed none that tells the frauds apart.
+        await training.StartRunAsync(Trees, new { labelMaturityDays = 5, minimumFrauds = 5, trees = 1, models = 1 });
+
+        var champion = await Eventually.ReadAsync(
+            () => client.GetAsync("training", "/v1/models/fraud/champion", default), found => found is not null);
+        Assert.Equal(Logistic, (string?)champion!["trainer"]);
+        Assert.Equal([Logistic, Trees], (await RetrainAsync(training)).Select(run => $"{run.GetProperty("trainer")}"));
+    }
+
     // The runs that the schedule adds, oldest first.
     private static async Task<JsonElement[]> RetrainAsync(TrainingFixture training)
     {

@@ -1,5 +1,5 @@
 using Ecom.Console.Components;
-using Ecom.Console.Fraud.Rules;
+using Ecom.Rules.Syntax;
 using Ecom.Shops.Tables;
 
 namespace Ecom.UnitTests.Console;

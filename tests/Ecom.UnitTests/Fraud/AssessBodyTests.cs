@@ -55,7 +55,8 @@ public sealed class AssessBodyTests
     {
         var body = Read("""{"customerId":0,"anonymousId":"guest","cardFingerprint":"**** 1111","ip":"127.0.0.1"}""");
 
-        Assert.Equal(["customerId", "anonymousId", "cardFingerprint", "ip"], body.Ignored.Keys);
+        Assert.Equal(["customerId", "anonymousId", "ip"], body.Ignored.Keys);
+        Assert.Contains("cardFingerprint", body.Request.Validate(_personal, default).Keys);
     }
 
     [Fact]

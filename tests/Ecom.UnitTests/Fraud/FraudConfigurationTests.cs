@@ -22,6 +22,15 @@ public sealed class FraudConfigurationTests
     public void Disabling_a_weighted_rule_disables_its_successor() =>
         Assert.False(Read("Fraud:Rules:refund_abuse:Enabled", "false").Rules["customer_refunds"].Enabled);
 
+    [Fact]
+    public void A_setting_for_a_merged_rule_keeps_its_family_unmerged()
+    {
+        var rules = Read("Fraud:Rules:order_through_proxy:Enabled", "false").Rules;
+
+        Assert.False(rules["order_through_proxy"].Enabled || rules["order_hard_to_trace"].Enabled);
+        Assert.True(rules["order_prepaid_card"].Enabled && rules["buyer_many_cards"].Enabled);
+    }
+
     [Theory]
     [InlineData("Fraud:Rules:device_ring:Threshold", "Threshold")]
     [InlineData("Fraud:ReveiwAt", "ReveiwAt")]

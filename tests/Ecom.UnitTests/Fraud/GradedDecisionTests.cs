@@ -3,6 +3,7 @@ using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
+using Ecom.Shops.Privacy;
 using Ecom.Testing;
 
 namespace Ecom.UnitTests.Fraud;
@@ -112,10 +113,10 @@ public sealed class GradedDecisionTests
 
     [Theory]
     [InlineData(0.6, 500, "0", "high", true)]
-    [InlineData(0.5, 250, "2", "elevated", false)]
+    [InlineData(0.6, 61, "0", "high", true)]
     [InlineData(0.01, 500, "10", "high", false)]
     [InlineData(0.01, 500, "0", "low", true)]
-    public void Only_a_model_with_enough_of_the_shops_frauds_gives_a_calibrated_risk(
+    public void Only_the_model_gives_a_calibrated_risk(
         double probability, int frauds, string points, string level, bool calibrated)
     {
         var risk = Decide(Facts(), Model(probability, frauds), Graded(points)).Risk!;
@@ -124,23 +125,35 @@ public sealed class GradedDecisionTests
     }
 
     [Fact]
-    public void A_model_with_half_of_the_frauds_moves_the_log_odds_half_way()
+    public void A_model_with_few_frauds_holds_by_its_own_score()
     {
-        var alone = Decide(Facts(), Model(0.5, frauds: 250), Graded("0"));
-        var supported = Decide(Facts(), Model(0.5, frauds: 250), Graded("2"));
+        var result = Decide(Facts(), Model(0.1, frauds: 61), Graded("0"));
 
-        Assert.Equal((FraudDecision.Allow, 0.047), (alone.Decision, Math.Round(alone.Risk!.Probability, 3)));
-        Assert.Equal((FraudDecision.Review, 0.119), (supported.Decision, Math.Round(supported.Risk!.Probability, 3)));
+        Assert.Equal((FraudDecision.Review, 0.1), (result.Decision, Math.Round(result.Risk!.Probability, 3)));
     }
 
     [Fact]
     public void A_model_that_only_tips_the_balance_is_listed_after_the_stronger_rule() => Assert.Equal(
-        ["r0", "model:score"],
-        Decide(Facts(), Model(0.5, frauds: 250), Graded("3")).Reasons.Select(reason => reason.Code));
+        ["r0", "model:score"], Decide(Facts(), Model(0.1), Graded("3")).Reasons.Select(reason => reason.Code));
 
-    [Fact]
-    public void Beside_weighted_rules_a_model_with_few_frauds_holds_by_itself() =>
-        Assert.Equal(FraudDecision.Review, Decide(Facts(), Model(0.5, frauds: 61), Weighted(0.01)).Decision);
+    [Theory]
+    [InlineData("card_payments_1h >= 0", 0.01, FraudDecision.Review)]
+    [InlineData("amount < 0", 0.9999, FraudDecision.Review)]
+    [InlineData("card_payments_1h >= 0 or amount > 0", 0.01, FraudDecision.Block)]
+    public void A_masked_card_never_blocks_on_its_own(string when, double probability, FraudDecision expected)
+    {
+        var facts = new PaymentFacts
+        {
+            Vector = new Dictionary<string, double?> { ["amount"] = 10_000, ["card_payments_1h"] = 9 },
+            Texts = new Dictionary<string, string>
+            {
+                ["card"] = new PersonalData(new byte[32]).Card("411111******1111")!.Hash,
+            },
+        };
+        var rule = Graded("1") with { When = when, Action = RuleAction.Block };
+
+        Assert.Equal(expected, Decide(facts, Model(probability), rule).Decision);
+    }
 
     [Fact]
     public void A_clearance_silences_the_model_and_the_group_but_no_other_evidence()

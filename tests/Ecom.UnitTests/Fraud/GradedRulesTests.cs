@@ -51,7 +51,17 @@ public sealed class GradedRulesTests
     [InlineData("card_purchases_1d_with_this", 7, FraudDecision.Review)]
     public void A_mildly_risky_order_is_held_after_a_hold_or_when_it_is_repeated(
         string feature, double value, FraudDecision expected) =>
-        Assert.Equal(expected, Decide(Facts(("gift_card_share", 1), (feature, value))));
+        Assert.Equal(expected, Decide(Facts(
+            ("gift_card_share", 1), ("buyer_is_new", 1), ("card_failures_1d", 0), (feature, value))));
+
+    [Fact]
+    public void Every_default_rule_is_short_and_stands_in_the_reference() => Assert.All(GradedRules.All, one =>
+    {
+        Assert.InRange(one.Rule.When.Length + one.Rule.Points!.Length, 1, 400);
+        Assert.Contains($"| `{one.Code}` | {one.Description} |", Repository.Read("docs/reference/rules.md"));
+        Assert.Equal(one.Description, DefaultRules.Describe(one.Code, one.Rule.When));
+        Assert.Null(DefaultRules.Describe(one.Code, "amount > 1"));
+    });
 
     private static FraudDecision Decide(PaymentFacts facts) =>
         RiskCombiner.Decide(_config.Rules, facts, _config.Costs).Decision;

@@ -95,7 +95,7 @@ public sealed class LookalikeTests
     [Fact]
     public void Without_fingerprints_billing_addresses_stand_for_cards()
     {
-        Assert.Equal("AAAAAA", Pay(one => WithoutCard(Ann(one)) with { ShippingAddressHash = one.PaymentId }, 6, 90));
+        Assert.Equal("AAAAAA", Pay(one => WithoutCard(Ann(one)) with { ShippingAddressHash = one.PaymentId }, 6, Day));
         Assert.EndsWith(
             "RR",
             Pay(one => WithoutCard(one) with { CustomerId = "seller", ShippingAddressHash = one.PaymentId }, 6, 90));

@@ -285,7 +285,13 @@ public sealed class RuleSetTests
     private static RuleSet ByDefault() => ReplayConfig.Create(new FraudOptions(), null).Rules;
 
     private static RuleSet Weighted() =>
-        ReplayConfig.Create(new FraudOptions { Rules = WeightedRules.Create() }, null).Rules;
+        ReplayConfig.Create(
+            new FraudOptions
+            {
+                Rules = DefaultRules.Create().ToDictionary(
+                    rule => rule.Key, rule => rule.Value with { Enabled = DefaultRules.IsWeighted(rule.Key) }),
+            },
+            null).Rules;
 
     private static RuleSet Rules(params (string Code, RuleDefinition Rule)[] rules) => new(Content(rules));
 

@@ -99,9 +99,9 @@ public sealed class OrdinarySenderTests
     }
 
     [Fact]
-    public void A_masked_card_number_identifies_no_card()
+    public void A_masked_card_number_without_its_first_digits_identifies_no_card()
     {
-        string[] masked = ["**** **** **** 1111", "411111XXXXXX1111", "\u2022\u2022\u2022\u2022 1111", "xxxx-1111"];
+        string[] masked = ["**** **** **** 1111", "4111XXXXXXXX1111", "\u2022\u2022\u2022\u2022 1111", "xxxx-1111"];
         foreach (var text in masked)
         {
             var read = Read.Track("Payment Attempted", new { payment_id = "p", amount = 5, card_fingerprint = text });

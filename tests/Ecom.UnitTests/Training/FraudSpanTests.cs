@@ -29,40 +29,49 @@ public sealed class FraudSpanTests
         Assert.Equal((25, 25), (result.Metrics["frauds"], result.Metrics["testDays"]));
     }
 
-    // A test span of 31 days would leave 49 frauds for fitting and calibration.
+    // A test span of 34 days would leave 46 frauds for fitting and calibration.
     [Fact]
     public async Task A_span_does_not_grow_if_too_little_would_be_left()
     {
         var error = await Assert.ThrowsAsync<TrainingException>(
-            () => InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds = 31 }));
+            () => InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds = 34 }));
 
         Assert.Contains("14 frauds are known among the 140 payments", error.Message, StringComparison.Ordinal);
+        Assert.Contains("100 are known as fraud, and training needs 102", error.Message, StringComparison.Ordinal);
         Assert.Contains("More days would leave too few to learn from", error.Message, StringComparison.Ordinal);
     }
 
-    // 35 frauds are known when the test begins. 20 days of calibration would leave 15 for fitting.
     [Fact]
-    public async Task The_calibration_span_does_not_grow_if_too_little_would_be_left()
+    public async Task Span_length_is_not_blamed_when_no_span_has_enough()
     {
         var error = await Assert.ThrowsAsync<TrainingException>(
-            () => InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { testDays = 45 }));
+            () => InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds = 95 }));
 
-        Assert.Contains("14 frauds among the 140 payments of the last 14", error.Message, StringComparison.Ordinal);
-        Assert.Contains("More days would leave too few to learn from", error.Message, StringComparison.Ordinal);
-    }
-
-    // 90 frauds have mature labels, and 15 are known before a test span of 65 days.
-    [Theory]
-    [InlineData(95, 14, true)]
-    [InlineData(20, 65, false)]
-    public async Task Span_length_is_not_blamed_when_no_span_has_enough(int minimumFrauds, int testDays, bool isOfTest)
-    {
-        var error = await Assert.ThrowsAsync<TrainingException>(
-            () => InProcessTraining.RunAsync("fraud-trees", OneFraudPerDay(), new { minimumFrauds, testDays }));
-
-        Assert.Equal(isOfTest, error.Message.Contains("would be measured on", StringComparison.Ordinal));
         Assert.Contains("No span of up to 365 days has enough", error.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("would leave", error.Message, StringComparison.Ordinal);
+    }
+
+    // The labels come with the payments, after three days, or with an import years later.
+    [Theory]
+    [InlineData(0, 7)]
+    [InlineData(3, 6)]
+    [InlineData(1_000, 7)]
+    public async Task A_month_with_enough_frauds_trains_at_the_defaults(int delayDays, int testDays)
+    {
+        var payments = Enumerable.Range(0, 1_200).Select(at =>
+        {
+            var (day, isFraud) = (at / 40.0, at % 10 == 5);
+            var payment = PlantedFraud.Payment(PlantedFraud.DayAt(day), isFraud ? 0.9 : at % 7 / 10.0, 0, at);
+            var isKnown = isFraud && (delayDays > 30 || day + delayDays < 30);
+            return isKnown ? PlantedFraud.Labelled(payment, PlantedFraud.DayAt(day + delayDays), fraud: true) : payment;
+        });
+        var header = PlantedFraud.Header();
+        header["labelMaturityDays"] = 30;
+
+        var (result, _) = await InProcessTraining.RunAsync("fraud-trees", PlantedFraud.Lines([header, .. payments]));
+
+        Assert.Equal((testDays, 4 * testDays), (result.Metrics["testDays"], result.Metrics["frauds"]));
+        Assert.Equal(1, result.Metrics["ap"], 3);
     }
 
     [Fact]

@@ -139,12 +139,6 @@ public sealed class FraudTrainerTests
         Assert.Contains("at least 500 are needed", test, StringComparison.Ordinal);
         Assert.Contains($"{all} are known as fraud", test, StringComparison.Ordinal);
 
-        var young = payments.Where(payment => PlantedFraud.GetTime(payment) >= PlantedFraud.DayAt(60));
-        var fit = await FailAsync(PlantedFraud.Source(young), null);
-        Assert.StartsWith(
-            "Too little was known for fraud-trees on 2026-03-07: 0 frauds", fit, StringComparison.Ordinal);
-        Assert.Contains("at least 20 are needed", fit, StringComparison.Ordinal);
-
         Assert.Contains("no payments yet", await FailAsync(PlantedFraud.Source([]), null), StringComparison.Ordinal);
     }
 

@@ -10,10 +10,7 @@ internal static partial class RuleText
 {
     /// <summary>The headings of the list of rules, in order.</summary>
     public static IReadOnlyList<string> Sections { get; } =
-    [
-        "Waiting for approval", "Your rules", "Known fraud and open holds", "Bank and provider",
-        "Shared cards, devices and addresses", "Declines and card testing", "The order", "Trust", "Disabled",
-    ];
+        ["Waiting for approval", "Your rules", "Default rules", "Disabled"];
 
     extension(StoredRule rule)
     {
@@ -32,18 +29,10 @@ internal static partial class RuleText
         };
 
         /// <summary>The heading under which the list shows the version.</summary>
-        public string Section => (rule.Group ?? rule.Code.Split('_')[0]) switch
-        {
-            _ when rule.AwaitsApproval => "Waiting for approval",
-            _ when rule.State == "retired" => "Disabled",
-            _ when rule.Description is null => "Your rules",
-            "fraud" or "held" => "Known fraud and open holds",
-            "bank" or "provider" => "Bank and provider",
-            "sharing" or "address" => "Shared cards, devices and addresses",
-            "declines" => "Declines and card testing",
-            "verified" or "returning" => "Trust",
-            _ => "The order",
-        };
+        public string Section => rule.AwaitsApproval ? "Waiting for approval"
+            : rule.State == "retired" ? "Disabled"
+            : rule.Description is null ? "Your rules"
+            : "Default rules";
 
         public string Address => Links.Escape($"/fraud/rules/{rule.Code}?version={rule.Version}");
 

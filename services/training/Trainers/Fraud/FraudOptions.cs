@@ -5,6 +5,9 @@ namespace Ecom.Training.Trainers.Fraud;
 /// <summary>The options that all fraud trainers share.</summary>
 internal abstract record FraudOptions : TrainerOptions
 {
+    /// <summary>The parts that each need their own frauds: fitting, calibration and testing.</summary>
+    public const int Splits = 3;
+
     /// <summary>
     /// The number of days held out for testing, which are the newest with mature labels. More are used if they contain
     /// too few frauds. Default 14.
@@ -31,11 +34,24 @@ internal abstract record FraudOptions : TrainerOptions
     /// </summary>
     [Range(1, 100_000)]
     public int MinimumFrauds { get; init; } = 20;
+
+    internal TimeSpan? LabelMaturity => LabelMaturityDays is { } days ? TimeSpan.FromDays(days) : null;
+
+    /// <summary>Returns the options with which the logistic regression is this run's baseline.</summary>
+    public FraudLogisticOptions ToBaseline() => new()
+    {
+        Seed = Seed,
+        HistoryDays = HistoryDays,
+        TestDays = TestDays,
+        CalibrationDays = CalibrationDays,
+        LabelMaturityDays = LabelMaturityDays,
+        MinimumFrauds = MinimumFrauds,
+    };
 }
 
 internal sealed record FraudTreesOptions : FraudOptions
 {
-    /// <summary>Number of trees of each model. Default 200.</summary>
+    /// <summary>The maximum number of trees of each model. Few frauds get fewer. Default 200.</summary>
     [Range(1, 5_000)]
     public int Trees { get; init; } = 200;
 
@@ -47,7 +63,7 @@ internal sealed record FraudTreesOptions : FraudOptions
     [Range(2, 256)]
     public int Leaves { get; init; } = 16;
 
-    /// <summary>The maximum depth of a tree. Default 6.</summary>
+    /// <summary>The maximum depth of a tree. Few frauds get less. Default 6.</summary>
     [Range(1, 20)]
     public int Depth { get; init; } = 6;
 

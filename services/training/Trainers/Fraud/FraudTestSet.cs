@@ -38,7 +38,8 @@ internal sealed class FraudTestSet
                     + $"{days} days, that a model would be measured on (younger than "
                     + $"{maturity.TotalDays:0.#} days they may still be disputed); at least {options.MinimumFrauds} "
                     + $"are needed, and a genuine payment. Of all {_all.Count} payments "
-                    + $"{_all.FraudKnownMs.Count(known => known != FraudTable.Never)} are known as fraud. "
+                    + $"{history.Frauds} are known as fraud, and training needs "
+                    + $"{FraudOptions.Splits * options.MinimumFrauds}. "
                     + $"{hint}Import disputes or wait for them, or set minimumFrauds lower."));
         }
 
@@ -91,7 +92,7 @@ internal sealed class FraudTestSet
             history.All,
             endMs,
             history.NowMs,
-            options.TestDays,
+            history.LimitSpan(options.TestDays),
             options.MinimumFrauds,
             cutMs => FraudSpan.FraudsBefore(history.KnownAt(cutMs), cutMs - (long)maturity.TotalMilliseconds, cutMs)
                 >= 2 * options.MinimumFrauds);

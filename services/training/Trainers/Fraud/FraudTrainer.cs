@@ -45,17 +45,15 @@ internal abstract class FraudTrainer : Trainer
             options.HistoryDays,
             read => progress.Report(0, $"{read} payments read"),
             cancellation);
-        var run = FraudRun.Create(task, history, options, progress, cancellation);
-        ReportCost(run);
-
-        var own = Measure(run, this, options, 0.3);
+        ReportCost(task, history, progress);
+        var (run, own) = Start(history, options, one => FraudRun.Create(task, one, options, progress, cancellation));
         var baselines = Baselines.ToDictionary(
             name => name, IReadOnlyDictionary<string, double> (name) => MeasureBaseline(run, name));
         var champion = task.Champion is { } config ? MeasureChampion(run, config, own) : null;
 
         progress.Report(0.8, $"fitting {Name} on what is known of {history.All.Count} payments");
         var finalConfig = run.Complete(CreateConfig(options), options) with { Unlabelled = history.Unlabelled };
-        var final = run.Fit(finalConfig, Name, history.All, history.NowMs, 0.8);
+        var final = run.Fit(finalConfig, Name, run.History.All, run.History.NowMs, 0.8);
         progress.Report(0.95, "writing the artefact");
         final.Write(artefact);
         return new TrainingResult
@@ -73,17 +71,33 @@ internal abstract class FraudTrainer : Trainer
             ?? throw new TrainingException($"No fraud model is trained by '{trainer}' any more: promote another "
                 + "version by hand, then start the run again.");
 
-    private void ReportCost(FraudRun run)
+    // Replaying the arrival of labels takes about three months of payments. A shorter history is used with hindsight.
+    private (FraudRun Run, Measured Own) Start(
+        PaymentHistory history, FraudOptions options, Func<PaymentHistory, FraudRun> create)
     {
-        var (rows, width) = (run.History.All.Count, run.History.Names.Count);
+        try
+        {
+            var run = create(history);
+            return (run, Measure(run, this, options, 0.3));
+        }
+        catch (TrainingException) when (history.Frauds >= FraudOptions.Splits * options.MinimumFrauds)
+        {
+            var run = create(history.WithHindsight(options.LabelMaturity));
+            run.Progress.Report(0.3, "the history is short, so each payment counts with its current label");
+            return (run, Measure(run, this, options, 0.3));
+        }
+    }
+
+    private void ReportCost(TrainingTask task, PaymentHistory history, TrainingProgress progress)
+    {
+        var (rows, width) = (history.All.Count, history.Names.Count);
         var predictions = Baselines.Where(name => name != Rules).Select(name => Predict(FindTrainer(name), null))
-            .Concat(run.Task.Champion is { } champion && champion.Trainer != Name
+            .Concat(task.Champion is { } champion && champion.Trainer != Name
                 ? [Predict(FindTrainer(champion.Trainer), champion.Options)] : [])
-            .Append(Predict(this, run.Task.Options))
+            .Append(Predict(this, task.Options))
             .ToList();
         // Each vector is stored twice: in the full history and in the payments known at the start of the test set.
-        new CostEstimate(predictions, 2L * rows * width * sizeof(float))
-            .Report(run.Task.MemoryLimitMegabytes, run.Progress);
+        new CostEstimate(predictions, 2L * rows * width * sizeof(float)).Report(task.MemoryLimitMegabytes, progress);
 
         ModelCost Predict(FraudTrainer trainer, JsonElement? given) => new(
             trainer.Name, trainer.CreateConfig((FraudOptions)trainer.ReadOptions(given)).EstimateCost(rows, width));
@@ -96,13 +110,7 @@ internal abstract class FraudTrainer : Trainer
             return run.Test.Evaluator.Ranking(run.Test.RuleScores);
         }
 
-        var other = FindTrainer(name);
-        var options = (FraudOptions)other.ReadOptions(null) with
-        {
-            Seed = run.Options.Seed,
-            CalibrationDays = run.Options.CalibrationDays,
-        };
-        return Measure(run, other, options, 0.5).Metrics;
+        return Measure(run, FindTrainer(name), run.Options.ToBaseline(), 0.5).Metrics;
     }
 
     private Measured MeasureChampion(FraudRun run, ChampionConfig champion, Measured own)
@@ -162,7 +170,7 @@ internal sealed record FraudRun
         TrainingProgress progress,
         CancellationToken cancellation)
     {
-        var maturity = options.LabelMaturityDays is { } days ? TimeSpan.FromDays(days) : history.LabelMaturity;
+        var maturity = history.HasHindsight ? TimeSpan.Zero : options.LabelMaturity ?? history.LabelMaturity;
         return new FraudRun
         {
             Task = task,
@@ -179,7 +187,7 @@ internal sealed record FraudRun
     public FraudTrainingConfig Complete(FraudTrainingConfig config, FraudOptions options) => config with
     {
         LabelMaturity = Maturity,
-        CalibrationDays = options.CalibrationDays,
+        CalibrationDays = History.LimitSpan(options.CalibrationDays),
         MinFrauds = Options.MinimumFrauds,
         Seed = options.Seed,
         Threads = Task.Threads,

@@ -1,11 +1,12 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Ecom.Console.Fraud.Rules;
+namespace Ecom.Rules.Syntax;
 
 /// <summary>Finds the limits for amounts that have no currency. They are easily mistaken for major units.</summary>
-internal static partial class ConditionAmounts
+public static partial class ConditionAmounts
 {
+    /// <summary>Returns the plain numbers that a condition compares an amount with.</summary>
     public static IEnumerable<decimal> Find(string? condition) => Comparison().Matches(condition ?? "")
         .Select(match => decimal.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture));
 
