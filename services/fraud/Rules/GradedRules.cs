@@ -90,7 +90,7 @@ internal static class GradedRules
             "buyer_reuse_score",
             "if(at_home or tries_another_card, buyer_reuse_score - 2, 12)",
             "Many cards for one buyer.",
-            "not (trusted_device or (own_card and proven_buyer))")),
+            "not (trusted_device or (own_card and own_device))")),
         new("card_many_buyers", "Unusually many buyers or devices use one card.", Count(
             "sharing", "card_reuse_score", "if(passed_3ds or ships_to_cardholder, 2, 9)", "A shared card.",
             factor: "card_stranger_factor")),
