@@ -126,7 +126,7 @@ public sealed class RedisOutageTests(Backends backends) : IClassFixture<Backends
         {
             var next = await PayAsync(identifier.Rule, identifier);
             Assert.Equal(("Review", "redis_unavailable"), ((string?)next["decision"], GetCause(next)));
-            Assert.Contains($"{identifier.Rule}_fraud_history", GetReasons(next));
+            Assert.Contains($"{(identifier.Rule == "card" ? "card" : "buyer")}_fraud_history", GetReasons(next));
             Assert.Equal(1, (int)next["features"]![$"{identifier.Rule}_known_frauds"]!);
         });
         Assert.Equal("Allow", (string?)(await AssessAsync("stranger"))["decision"]);

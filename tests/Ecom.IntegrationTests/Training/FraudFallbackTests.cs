@@ -73,7 +73,7 @@ public sealed class FraudFallbackTests(FraudFixture fraud, Backends backends)
             ("Training:RetrainPause", "00:00:00"));
         using var client = Connect(training);
 
-        // One stump sees half of the features, and with this seed none that tells the frauds apart.
+        // A single tree on half of the features ranks worse than the regression.
         await training.StartRunAsync(Trees, new { labelMaturityDays = 5, minimumFrauds = 5, trees = 1, models = 1 });
 
         var champion = await Eventually.ReadAsync(
