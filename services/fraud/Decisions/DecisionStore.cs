@@ -150,7 +150,7 @@ internal sealed class DecisionStore(
         var needsAmounts = baselines.Value.MedianAmount is null;
         if (needsAmounts)
         {
-            RecentAmounts.AddQuery(batch, round.Min(pending => pending.Payment.AttemptedAt));
+            RecentAmountQuery.AddQuery(batch, round.Min(pending => pending.Payment.AttemptedAt));
         }
 
         counts?.AddTo(batch);
@@ -187,7 +187,7 @@ internal sealed class DecisionStore(
         var erasures = await erasedQuery.ReadAsync(reader, cancellation);
         await reader.NextResultAsync(cancellation);
         var plans = await ringQuery.ReadAsync(reader, cancellation);
-        var recent = needsAmounts ? await RecentAmounts.ReadNextAsync(reader, cancellation) : null;
+        var recent = needsAmounts ? await RecentAmountQuery.ReadNextAsync(reader, cancellation) : null;
         await (counts?.ReadNextAsync(reader, cancellation) ?? Task.CompletedTask);
         foreach (var pending in round)
         {

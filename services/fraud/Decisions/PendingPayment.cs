@@ -89,7 +89,7 @@ internal sealed class PendingPayment
     public CounterQuery? Counters { get; set; }
 
     /// <summary>The amounts before the payment's round, or null if the baselines have the usual amount.</summary>
-    public RecentAmounts? Recent { get; set; }
+    public RecentAmountQuery? Recent { get; set; }
 
     /// <summary>Whether earlier payments that Redis could not count are still missing from the online state.</summary>
     public bool IsHistoryBehind { get; set; }

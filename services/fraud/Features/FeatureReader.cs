@@ -47,7 +47,7 @@ internal sealed class FeatureReader(
 
     /// <summary>Computes a payment's vector from the states of its entities before the payment.</summary>
     public NamedVector CreateVector(
-        ShopEvent payment, IReadOnlyList<EntityState> states, RingPlan? ring, RecentAmounts? recent = null)
+        ShopEvent payment, IReadOnlyList<EntityState> states, RingPlan? ring, RecentAmountQuery? recent = null)
     {
         var usual = recent?.Complete(baselines.Value) ?? baselines.Value;
         return _events.AddTo(
@@ -58,7 +58,7 @@ internal sealed class FeatureReader(
 
     /// <summary>Computes a vector without Redis. Features of events other than frauds are missing, not zero.</summary>
     public NamedVector CreateVectorWithoutHistory(
-        ShopEvent payment, Dictionary<EntityKey, EntityState> frauds, RingPlan? ring, RecentAmounts? recent)
+        ShopEvent payment, Dictionary<EntityKey, EntityState> frauds, RingPlan? ring, RecentAmountQuery? recent)
     {
         var vector = CreateVector(
             payment, [.. PaymentVector.GetEntities(payment).Select(key => frauds[key])], ring, recent);

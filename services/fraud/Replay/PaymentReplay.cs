@@ -23,7 +23,7 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
     private readonly Dictionary<EntityKey, EntityState> _states = [];
     private readonly Dictionary<string, bool> _isPaid = [];
     private readonly BaselineLearner _learner = new();
-    private readonly RecentAmounts _recent = new();
+    private readonly RecentAmountQuery _recent = new();
     private Baselines _baselines = before?._baselines ?? Baselines.Prior;
     private DateTimeOffset _learnAt;
 

@@ -1,7 +1,6 @@
 using Ecom.Algorithms.Recommendation;
 using Ecom.Storage.Postgres;
 using Ecom.Training.Models;
-using Ecom.Training.Runs;
 using Ecom.Training.Trainers.Fraud;
 using Ecom.Training.Trainers.Recommenders;
 using Npgsql;
@@ -14,28 +13,6 @@ namespace Ecom.Training.Monitoring;
 /// </summary>
 internal static class FallbackQuery
 {
-    /// <summary>Returns the run for a baseline that beat both the fraud trees and the champion, or null.</summary>
-    /// <remarks>An import and the demo request that run themselves.</remarks>
-    public static NewRun? FindBetterBaseline(FinishedTraining finished, VersionRow? champion)
-    {
-        const string Logistic = FraudLogisticTrainer.TrainerName;
-        var (run, result, metric) = (finished.Run, finished.Result, finished.Trainer.Metric);
-        var isBest = result.Baselines.GetValueOrDefault(Logistic)?[metric] is { } value
-            && value > Math.Max(result.Metrics[metric], result.Champion?[metric] ?? 0)
-            && result.Baselines.Values.All(other => value >= other[metric]);
-        return !isBest || run.Reason is "import" or "demo" || champion?.Trainer == Logistic ? null : new NewRun
-        {
-            RunId = Guid.NewGuid(),
-            Trainer = Logistic,
-            Model = run.Model,
-            Reason = "baseline",
-            RequestedBy = run.RequestedBy,
-            Options = ((FraudOptions)Challenge.ReadOptions(finished.Trainer, run.Options)).ToBaseline().ToJson(),
-            IgnoreDataChecks = run.IgnoreDataChecks,
-            TraceParent = run.TraceParent,
-        };
-    }
-
     /// <summary>Returns the configuration that the champion substitutes for.</summary>
     /// <returns>
     /// Null if the champion is not a fallback, or if someone requested its configuration or promoted its trainer

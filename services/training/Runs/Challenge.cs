@@ -2,6 +2,7 @@ using System.Text.Json;
 using Ecom.Training.Drift;
 using Ecom.Training.Models;
 using Ecom.Training.Trainers;
+using Ecom.Training.Trainers.Fraud;
 
 namespace Ecom.Training.Runs;
 
@@ -47,6 +48,28 @@ internal static class Challenge
             MinimumGain = options.MinimumGain,
             Tolerance = options.QualityTolerance,
         });
+    }
+
+    /// <summary>Returns the run for a baseline that beat both the fraud trees and the champion, or null.</summary>
+    /// <remarks>An import and the demo request that run themselves.</remarks>
+    public static NewRun? FindBetterBaseline(FinishedTraining finished, VersionRow? champion)
+    {
+        const string Logistic = FraudLogisticTrainer.TrainerName;
+        var (run, result, metric) = (finished.Run, finished.Result, finished.Trainer.Metric);
+        var isBest = result.Baselines.GetValueOrDefault(Logistic)?[metric] is { } value
+            && value > Math.Max(result.Metrics[metric], result.Champion?[metric] ?? 0)
+            && result.Baselines.Values.All(other => value >= other[metric]);
+        return !isBest || run.Reason is "import" or "demo" || champion?.Trainer == Logistic ? null : new NewRun
+        {
+            RunId = Guid.NewGuid(),
+            Trainer = Logistic,
+            Model = run.Model,
+            Reason = "baseline",
+            RequestedBy = run.RequestedBy,
+            Options = ((FraudOptions)ReadOptions(finished.Trainer, run.Options)).ToBaseline().ToJson(),
+            IgnoreDataChecks = run.IgnoreDataChecks,
+            TraceParent = run.TraceParent,
+        };
     }
 
     /// <summary>Parses the options that are stored with a run or a version.</summary>

@@ -5,7 +5,6 @@ using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Ecom.Training.Drift;
 using Ecom.Training.Models;
-using Ecom.Training.Monitoring;
 using Ecom.Training.Tasks;
 using Ecom.Training.Trainers;
 using Microsoft.Extensions.Options;
@@ -80,7 +79,7 @@ internal sealed class VersionWriter(
                 connection, champion, version, ChampionStore.Gatekeeper, gate.Reason, cancellation);
         }
 
-        if (FallbackQuery.FindBetterBaseline(finished, champion) is { } baseline)
+        if (Challenge.FindBetterBaseline(finished, champion) is { } baseline)
         {
             await runs.QueueAsync(connection, baseline, cancellation);
         }

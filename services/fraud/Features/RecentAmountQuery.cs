@@ -7,7 +7,7 @@ namespace Ecom.Fraud.Features;
 
 /// <summary>The amounts of the last payments, which give the usual one while the baselines have none.</summary>
 /// <remarks>That is so in a new or very small shop, and while an old history is imported.</remarks>
-internal sealed class RecentAmounts
+internal sealed class RecentAmountQuery
 {
     private const int MaxCount = 200;
 
@@ -27,9 +27,9 @@ internal sealed class RecentAmounts
         """,
         new NpgsqlParameter<DateTime> { TypedValue = before.UtcDateTime });
 
-    public static async Task<RecentAmounts> ReadNextAsync(NpgsqlDataReader reader, CancellationToken cancellation)
+    public static async Task<RecentAmountQuery> ReadNextAsync(NpgsqlDataReader reader, CancellationToken cancellation)
     {
-        var recent = new RecentAmounts();
+        var recent = new RecentAmountQuery();
         await reader.NextResultAsync(cancellation);
         while (await reader.ReadAsync(cancellation))
         {
