@@ -23,6 +23,7 @@ internal static class ListingApi
     public static Task SetListedAsync(this ServiceApi api, CatalogueEntry product, bool? listed) =>
         api.SetListedAsync([product.Group ?? product.ProductId], listed);
 
+    // Unlike a property, an entry is sent even if it is null.
     public static Task SetListedAsync(this ServiceApi api, string[] ids, bool? listed) =>
-        api.Ingestion($"v1/listing").PostAsync(new { ids, listed });
+        api.Ingestion($"v1/listing").PostAsync(new Dictionary<string, object?> { ["ids"] = ids, ["listed"] = listed });
 }

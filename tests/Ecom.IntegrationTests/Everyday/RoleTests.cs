@@ -32,6 +32,7 @@ public sealed partial class RoleTests(SharedShop shop)
         ("ingestion GET /v1/data-health", "ops"),
         ("ingestion .* /v1/lookups", "fraud"),
         ("ingestion .* /v1/import", "ops"),
+        ("ingestion POST /v1/listing", "merchandiser"),
         ("console .* /v1/notifications/people", "everyone"),
         ("console GET /v1/(trace|metrics)", "ops"),
         ("ingestion GET /v1/(products|shop|summary)", "everyone"),
