@@ -190,10 +190,11 @@ public sealed class GrowingShop
         Repeat(fraud.MailboxAliases, everyDays: 110, liveHoursAgo: [7]);
         Repeat(fraud.RangeTesting, everyDays: 130, liveHoursAgo: []);
 
-        // Without genuine strangers, a model would learn that everyone without an account is a thief.
-        foreach (var at in DrawTimes(PaymentDays, perDay: 0.6))
+        // Without genuine strangers, a model would learn that everyone without an account or a visit is a thief.
+        foreach (var (index, at) in DrawTimes(PaymentDays, perDay: 1.5).Index())
         {
-            _checkout.PayByLink(_random, CreateStranger(), at);
+            var account = index % 5 < 2 ? null : $"l-{index:00000}";
+            _checkout.PayByLink(_random, _people.Person(_random, account, CustomerKind.Occasional, 0), at);
         }
     }
 

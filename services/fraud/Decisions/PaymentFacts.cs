@@ -8,6 +8,8 @@ namespace Ecom.Fraud.Decisions;
 /// </summary>
 internal sealed record PaymentFacts
 {
+    private const int MinOwnDays = 2;
+
     /// <summary>The names of <see cref="Texts"/>.</summary>
     public static IReadOnlyList<string> TextNames { get; } =
     [
@@ -41,6 +43,15 @@ internal sealed record PaymentFacts
 
     /// <summary>Whether the card is known only by a masked number, which a stranger's card may share.</summary>
     public bool HasWeakCard => PersonalData.IsWeakCard(Texts.GetValueOrDefault("card"));
+
+    /// <summary>
+    /// Whether somebody else has used this account's e-mail address for a fraud, and the account now pays with its
+    /// own card and device.
+    /// </summary>
+    public bool IsOwnerOfMisusedMailbox => Vector.GetValueOrDefault("mailbox_known_frauds") >= 1
+        && Vector.GetValueOrDefault("customer_known_frauds") == 0
+        && Vector.GetValueOrDefault("card_known_days") >= MinOwnDays
+        && Vector.GetValueOrDefault("device_known_days") >= MinOwnDays;
 
     /// <summary>Returns the facts without the card's identity and history. Its bank, country and type remain.</summary>
     public PaymentFacts WithoutCard() => this with

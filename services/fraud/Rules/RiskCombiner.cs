@@ -99,6 +99,9 @@ internal static class RiskCombiner
         facts.Opinion switch
         {
             _ when facts.ClearedReasons.Contains(ModelReasons.Prefix) => null,
+
+            // A model learns that frauds come back with the same address, and cannot tell its owner from the thief.
+            _ when facts.IsOwnerOfMisusedMailbox && !policy.IsLegacy => null,
             { Decision: FraudDecision.Allow } when isAuthenticated && !policy.IsLegacy => null,
             { Decision: FraudDecision.Block } opinion when facts.HasWeakCard =>
                 opinion with { Decision = FraudDecision.Review },

@@ -91,7 +91,8 @@ internal sealed class MatchedProductReader(
         from ({BuildMatches(source, query)}) m
         left join lateral (select c.* from products c where product_id = m.product_id limit 1) own on true
         left join lateral (select c.* from products c where product_id = own.group_id limit 1) parent on true
-        where (own.is_active and parent.is_active and own.is_listed and parent.is_listed and not own.is_charge) is not false
+        where (own.is_active and parent.is_active and own.is_listed and parent.is_listed
+            and not own.is_charge) is not false
         order by item, place, m.product_id
         """;
 

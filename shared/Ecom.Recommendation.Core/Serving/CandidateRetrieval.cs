@@ -281,7 +281,8 @@ internal readonly ref partial struct CandidateRetrieval
     }
 
     private void AddSimilar(
-        Product product, float score, Product seed, int first, ProductFilter? filter, bool isFromModel, bool isFromEvents)
+        Product product, float score, Product seed, int first, ProductFilter? filter,
+        bool isFromModel, bool isFromEvents)
     {
         var place = _candidates.IndexOf(product);
         if (place >= first)

@@ -131,7 +131,7 @@ public sealed class CarouselTests(DemoShop shop) : IAsyncLifetime
             Object.assign(document.querySelector("#top").dataset,
               { ecomPlacement: "a", title: "Für Sie", nextLabel: "Weiter" })
             """);
-        await Page.EvaluateAsync(ReadScript("ecom-woocommerce") + "void Ecom.start(settings, {})");
+        await Page.EvaluateAsync(ReadScript("ecom-woocommerce") + "void Ecom.start(settings, { cartUrl: '/' })");
 
         await Expect(_tab.Card("Für Sie").Locator(".ecom-price").First).ToHaveTextAsync("1.234,50 €");
         await Expect(Page.Locator(".ecom-reason")).ToHaveCountAsync(0);
@@ -152,7 +152,7 @@ public sealed class CarouselTests(DemoShop shop) : IAsyncLifetime
             document.head.append(
               Object.assign(document.createElement("meta"), { name: "ecom-customer-token", content: "signed" }));
             """);
-        await Page.EvaluateAsync(ReadScript("ecom-woocommerce") + "void Ecom.start(settings, {})");
+        await Page.EvaluateAsync(ReadScript("ecom-woocommerce") + "void Ecom.start(settings, { cartUrl: '/' })");
 
         await Expect(Cards.First).ToBeVisibleAsync();
         Assert.Equal("signed", $"{Assert.Single(_batches)["customerToken"]}");

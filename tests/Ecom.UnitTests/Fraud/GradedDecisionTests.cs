@@ -112,6 +112,25 @@ public sealed class GradedDecisionTests
     }
 
     [Theory]
+    [InlineData(28, 0, FraudDecision.Allow)]
+    [InlineData(0, 0, FraudDecision.Review)]
+    [InlineData(28, 1, FraudDecision.Review)]
+    public void The_model_does_not_hold_an_account_for_a_strangers_fraud_with_its_address(
+        int deviceDays, int ownFrauds, FraudDecision expected)
+    {
+        var facts = Facts();
+        var vector = new Dictionary<string, double?>(facts.Vector)
+        {
+            ["mailbox_known_frauds"] = 1,
+            ["customer_known_frauds"] = ownFrauds,
+            ["card_known_days"] = 28,
+            ["device_known_days"] = deviceDays,
+        };
+
+        Assert.Equal(expected, Decide(facts with { Vector = vector }, Model(0.3)).Decision);
+    }
+
+    [Theory]
     [InlineData(0.6, 500, "0", "high", true)]
     [InlineData(0.6, 61, "0", "high", true)]
     [InlineData(0.01, 500, "10", "high", false)]

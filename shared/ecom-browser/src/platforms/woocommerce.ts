@@ -47,9 +47,9 @@ export function start(settings: Settings, page: Page): Shop {
   });
   if (settings.recommendations) {
     // A product file has no addresses. A search with a single result opens that product's page.
-    const home = page.cartUrl.split(/wp-json\/|\?rest_route=/)[0];
+    const getHome = () => page.cartUrl.split(/wp-json\/|\?rest_route=/)[0];
     showWidgets(shop, ({ groupName, name, productId }) =>
-      `${home}?post_type=product&s=${encodeURIComponent(groupName ?? name ?? productId)}`);
+      `${getHome()}?post_type=product&s=${encodeURIComponent(groupName ?? name ?? productId)}`);
   }
 
   return shop;
