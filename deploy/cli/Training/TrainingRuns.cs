@@ -34,17 +34,17 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
         {
             var run = await WaitAsync(runId, report, cancellation);
             var error = GetError(run, report);
-            if (AlwaysServe.Contains(config.Trainer) && error is null)
-            {
-                await PromoteFirstAsync((string)run["model"]!, report, cancellation);
-            }
-
             if (config.Fallback is { } fallback && (string?)run["state"] != "cancelled"
                 && await client.GetAsync("training", $"/v1/models/{run["model"]}/champion", cancellation) is null)
             {
                 report($"{config.Trainer} gave no champion: trying {fallback.Trainer}");
                 var second = await WaitAsync(await StartAsync(fallback, cancellation), report, cancellation);
                 error = GetError(second, report) is null ? null : error;
+            }
+
+            if (AlwaysServe.Contains(config.Trainer) && error is null)
+            {
+                await PromoteFirstAsync((string)run["model"]!, report, cancellation);
             }
 
             errors[config.Trainer] = error is not null && config.MustSucceed
