@@ -177,7 +177,9 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
         var surging = new List<CaseLink>();
         foreach (var reason in links.Reasons.Where(reason => GetRecent(reason).Count() >= _options.SurgeAlerts))
         {
-            if (await IsUnusualAsync(connection, reason, at, cancellation))
+            // Concurrent payments arrive in any order, so this one may be older than the rest of its surge.
+            var until = GetRecent(reason).Select(row => row.At).Append(at).Max();
+            if (await IsUnusualAsync(connection, reason, until, cancellation))
             {
                 surging.Add(reason);
             }

@@ -64,6 +64,18 @@ public sealed partial class VerdictTests
     }
 
     [Fact]
+    public async Task The_first_payment_of_a_surge_joins_it_even_if_it_arrives_last()
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        foreach (var at in Enumerable.Range(0, 8))
+        {
+            await shop.PayAsync("odd", new { customerId = _id + at, attemptedAt = now.AddSeconds(-at) });
+        }
+
+        Assert.Equal(["8"], Read(await shop.GetAsync("cases/queue"), "payments"));
+    }
+
+    [Fact]
     public async Task A_reason_that_is_this_common_every_day_is_no_surge()
     {
         var now = TimeProvider.System.GetUtcNow();
