@@ -60,7 +60,7 @@ internal static class Composition
         // Registered before messaging, so that the generations are loaded before the first message.
         builder.Services.AddSingleton(services => ShopFeatures.With(
             services.GetRequiredService<Shop>().Description.Events));
-        builder.AddOnlineState(services => services.GetRequiredService<FeatureSet>().Version);
+        builder.AddOnlineState(new("shop_events"), services => services.GetRequiredService<FeatureSet>().Version);
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
         builder.TrackErasures<CustomerErased>(one => new(one.CustomerId, one.AnonymousIds, one.RequestedAt));
         builder.AddMessaging(assembly);

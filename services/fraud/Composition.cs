@@ -68,7 +68,7 @@ internal static class Composition
         // Registered before messaging, so that generations, rules and models are loaded before the first message.
         builder.Services.AddSingleton(services => FraudFeatures.With(
             services.GetRequiredService<Shop>().Description.Events));
-        builder.AddOnlineState(services => services.GetRequiredService<FeatureSet>().Version);
+        builder.AddOnlineState(new("recent_changes"), services => services.GetRequiredService<FeatureSet>().Version);
         AddRules(builder.Services);
         builder.Services.AddSingleton<BaselineStore>().AddHostedService<BaselineJob>().AddHosted<CurrentBaselines>();
         builder.AddServiceClient(LookupCache.Owner);

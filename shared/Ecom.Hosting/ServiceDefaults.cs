@@ -8,6 +8,7 @@ using Ecom.Hosting.Telemetry;
 using Ecom.Shops;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -38,6 +39,7 @@ public static class ServiceDefaults
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.AddServerHeader = false);
         builder.Services.TryAddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(new ServiceIdentity(service));
+        builder.Services.AddSingleton<JobWaker>();
         builder.AddShop(service);
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(15));
         DelayedShutdown.AddTo(builder);
@@ -87,6 +89,7 @@ public static class ServiceDefaults
         app.UsePublicPort();
         app.UseMiddleware<QueryParameters>();
         app.Use(BodyLimits.EnforceAsync);
+        app.UseJobWaker();
 
         app.MapHealth();
         app.MapPrometheusScrapingEndpoint("/metrics").AllowAnonymous();
@@ -102,6 +105,20 @@ public static class ServiceDefaults
         }
 
         return app;
+    }
+
+    private static void UseJobWaker(this WebApplication app)
+    {
+        var jobs = app.Services.GetRequiredService<JobWaker>();
+        app.Services.GetRequiredService<Shop>().Changing += _ => jobs.WakeAll();
+        app.Use(next => context =>
+            HttpMethods.IsGet(context.Request.Method) ? next(context) : WriteAsync(next, context));
+
+        async Task WriteAsync(RequestDelegate next, HttpContext context)
+        {
+            await next(context);
+            jobs.NotifyWritten();
+        }
     }
 
     private static void AddShop(this WebApplicationBuilder builder, string service)

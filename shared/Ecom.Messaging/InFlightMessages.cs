@@ -15,8 +15,8 @@ internal sealed class InFlightMessages
     /// <summary>Returns the number of in-flight messages of a queue, counting each message in a bundle.</summary>
     public int Count(string queue) => _held.GetValueOrDefault(queue);
 
-    /// <summary>Counts the deliveries of a queue.</summary>
-    public void AddTo(IReceiveEndpointConfigurator endpoint, string queue) =>
+    /// <summary>Counts the deliveries of a queue, and reports the end of each.</summary>
+    public void AddTo(IReceiveEndpointConfigurator endpoint, string queue, Action finished) =>
         endpoint.AddPrePipeSpecification(new InlineFilterPipeSpecification<ConsumeContext>(async (delivery, next) =>
         {
             var size = delivery.ReceiveContext.TransportHeaders.Get<int>(BundleRoute.SizeHeader) ?? 1;
@@ -28,6 +28,7 @@ internal sealed class InFlightMessages
             finally
             {
                 Add(queue, -size);
+                finished();
             }
         }));
 

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
+using Ecom.Hosting.Jobs;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging.Bundles;
 using Ecom.Messaging.Failures;
@@ -134,7 +135,8 @@ public static class MessagingExtensions
             retry.Intervals([.. options.Retries]);
         });
         endpoint.UseFailedMessages(services.GetRequiredService<FailedMessages>());
-        services.GetRequiredService<InFlightMessages>().AddTo(endpoint, name);
+        services.GetRequiredService<InFlightMessages>()
+            .AddTo(endpoint, name, services.GetRequiredService<JobWaker>().NotifyWritten);
         if (batched is { InBundles: true })
         {
             services.GetRequiredService<Unbundling>().AddTo(endpoint, name, consumer!);

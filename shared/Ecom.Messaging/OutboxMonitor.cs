@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.Messaging;
 
 /// <summary>
-/// Counts the messages in the outbox every second and reports them as metrics. Counting 200,000 rows takes 20 ms and
-/// does not read their bodies.
+/// Counts the messages in the outbox and reports them as metrics. Counting 200,000 rows takes 20 ms and does not
+/// read their bodies.
 /// </summary>
 public sealed class OutboxMonitor(Outbox outbox, ILogger<OutboxMonitor> logger)
     : PollingCache("the outbox", TimeSpan.FromSeconds(1), logger)
@@ -20,6 +20,9 @@ public sealed class OutboxMonitor(Outbox outbox, ILogger<OutboxMonitor> logger)
         "ecom.outbox.oldest_age", "s", "The age of the oldest message in the outbox, in seconds.");
 
     private long _rows;
+
+    /// <inheritdoc />
+    public override IReadOnlyList<string> Tables => ["outbox"];
 
     /// <summary>The number of pending messages at the last successful poll, or 0 before the first.</summary>
     public long Rows => Volatile.Read(ref _rows);

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ecom.Hosting;
 using Ecom.Hosting.Jobs;
 using Ecom.Storage.Postgres;
@@ -8,7 +9,7 @@ using Npgsql;
 namespace Ecom.OnlineState;
 
 /// <summary>
-/// Saves a checkpoint of the active generation every second, and finds the position to replay from after a Redis crash.
+/// Saves checkpoints of the active generation, and finds the position to replay from after a Redis crash.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -26,11 +27,22 @@ public sealed partial class GenerationCheckpoints(
     CheckpointStore checkpoints,
     RedisEpoch epochs,
     Generations generations,
+    ReplayedTable replayed,
     ServiceIdentity identity,
     ILogger<GenerationCheckpoints> logger)
     : PollingCache("the position of online state", TimeSpan.FromSeconds(1), logger)
 {
+    private const int MaxStep = 20;
+
+    private readonly Stopwatch _sinceStep = Stopwatch.StartNew();
     private Candidate? _pending;
+
+    /// <inheritdoc />
+    public override IReadOnlyList<string> Tables =>
+        [replayed.Name, "generations", "erased_ids", "reinstated_ids", "merged_customers"];
+
+    /// <inheritdoc />
+    protected override TimeSpan MaxInterval => TimeSpan.FromSeconds(MaxStep);
 
     /// <summary>Begins the repair of a lost generation and returns the position to replay from.</summary>
     /// <param name="lost">The generation.</param>
@@ -70,7 +82,8 @@ public sealed partial class GenerationCheckpoints(
     {
         // The order of the columns matters: a transaction that read a smaller position has a smaller id.
         const string Next = """
-            select nextval('positions') as position, pg_current_xact_id()::text::bigint as transaction,
+            select (select max(nextval('positions')) from generate_series(1, @seconds)) as position,
+                pg_current_xact_id()::text::bigint as transaction,
                 pg_snapshot_xmin(pg_current_snapshot())::text::bigint as oldest_running
             """;
 
@@ -82,7 +95,9 @@ public sealed partial class GenerationCheckpoints(
 
         var key = GetKey(active);
         var saved = (await checkpoints.LoadAsync(key, reading)).Max(checkpoint => checkpoint?.Position ?? 0);
-        var next = await database.QuerySingleAsync<Candidate>(Next, null, cancellation);
+        var seconds = (int)Math.Clamp(_sinceStep.Elapsed.TotalSeconds, 1, MaxStep);
+        _sinceStep.Restart();
+        var next = await database.QuerySingleAsync<Candidate>(Next, new { seconds }, cancellation);
         if (saved >= next.Position)
         {
             await generations.MarkLostAsync(cancellation);
@@ -116,3 +131,6 @@ public sealed partial class GenerationCheckpoints(
         public required long OldestRunning { get; init; }
     }
 }
+
+/// <summary>The table whose rows carry the positions, and are replayed after a loss.</summary>
+public sealed record ReplayedTable(string Name);

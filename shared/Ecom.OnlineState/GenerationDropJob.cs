@@ -22,6 +22,8 @@ internal sealed class GenerationDropJob(
 
     private readonly HashSet<int> _emptied = [];
 
+    public override IReadOnlyList<string> Tables => ["generations"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         foreach (var retired in generations.Retired.Where(one => one.AgeSeconds >= RebuildJob.Delay.TotalSeconds))

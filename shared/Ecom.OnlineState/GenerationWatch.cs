@@ -27,6 +27,9 @@ public sealed partial class GenerationWatch(
     /// <summary>Raised on the replica that detects a loss.</summary>
     internal event Action? Lost;
 
+    /// <inheritdoc />
+    public override IReadOnlyList<string> Tables => ["generations"];
+
     /// <summary>Version of the definitions that the service has.</summary>
     public string Definitions => definitions;
 
@@ -64,6 +67,12 @@ public sealed partial class GenerationWatch(
             }
 
             throw;
+        }
+
+        // The other jobs wait for these generations to reach an age.
+        if (generations.Building is not null || generations.Retired.Count > 0)
+        {
+            RunAgain();
         }
 
         if (await epochs.TryReadAsync() is not { } epoch)

@@ -17,7 +17,7 @@ public static class OnlineStateExtensions
     /// <param name="builder">The service's builder.</param>
     /// <param name="definitions">Version of the definitions of the state.</param>
     public static WebApplicationBuilder AddOnlineState(
-        this WebApplicationBuilder builder, Func<IServiceProvider, string> definitions)
+        this WebApplicationBuilder builder, ReplayedTable replayed, Func<IServiceProvider, string> definitions)
     {
         builder.Services.AddSingleton<Generations>().AddSingleton<IRestoreStep, GenerationRestoreStep>();
         builder.Services.AddSingleton<RebuildThrottle>();
@@ -28,7 +28,7 @@ public static class OnlineStateExtensions
         builder.Services.AddHostedService(services => services.GetRequiredService<GenerationWatch>());
         builder.Services.AddHostedService<GenerationDropJob>();
         builder.Services.AddSingleton<CheckpointStore>();
-        builder.Services.AddHosted<GenerationCheckpoints>();
+        builder.Services.AddSingleton(replayed).AddHosted<GenerationCheckpoints>();
         return builder;
     }
 

@@ -37,6 +37,9 @@ public abstract partial class RebuildJob(
     private readonly ILogger _logger = logger;
 
     /// <inheritdoc />
+    public override IReadOnlyList<string> Tables => ["generations"];
+
+    /// <inheritdoc />
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         watch.Lost += Wake;
@@ -96,6 +99,7 @@ public abstract partial class RebuildJob(
             return;
         }
 
+        RunAgain();
         var known = await generations.ListAsync(cancellation);
         if (known.Single(generation => generation.State == "active") is { IsLost: true } lost
             && await epochs.TryReadPrimariesAsync() is { IsShortOfMemory: false } reading)

@@ -15,14 +15,15 @@ internal sealed class WebhookJob(
     Leases leases,
     TimeProvider clock,
     ILogger<WebhookJob> logger)
-    : LeasedJob("webhooks", TimeSpan.FromSeconds(1), leases, logger)
+    : LeasedJob("webhooks", TimeSpan.FromMilliseconds(250), leases, logger)
 {
     private const int BatchSize = 40;
     private const int MaxConcurrency = 4;
-    private static readonly TimeSpan _poll = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan _pruneInterval = TimeSpan.FromHours(1);
 
     private DateTimeOffset _nextPruneAt;
+
+    public override IReadOnlyList<string> Tables => ["webhooks", "webhook_deliveries", feed.Events];
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
@@ -70,7 +71,13 @@ internal sealed class WebhookJob(
                     }
                 }
 
-                await Task.Delay(_poll, cancellation);
+                if (busy.Count > 0)
+                {
+                    RunAgain();
+                }
+
+                await WaitAsync(cancellation);
+                cancellation.ThrowIfCancellationRequested();
             }
         }
         finally

@@ -28,6 +28,8 @@ internal sealed partial class LogFillJob(
 {
     private const string Query = "limit=1000&orderChanges=true";
 
+    public override IReadOnlyList<string> Tables => ["log_fill"];
+
     /// <summary>A page is written again after an outage, but one that timed out would only time out again.</summary>
     internal static bool ShouldRetry(Exception error) => error is OperationCanceledException
         || (PostgresFailure.IsTransient(error) && error.InnerException is not TimeoutException);

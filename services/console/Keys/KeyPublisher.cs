@@ -7,6 +7,8 @@ namespace Ecom.Console.Keys;
 internal sealed class KeyPublisher(KeyStore store, IServiceProvider services, ILogger<KeyPublisher> logger)
     : SettingsPublisher(SharedSettings.Keys, services, logger)
 {
+    public override IReadOnlyList<string> Tables => ["api_keys"];
+
     protected override async Task<string?> ReadAsync(CancellationToken cancellation) =>
         JsonSerializer.Serialize(await store.ReadAsync(cancellation), JsonSerializerOptions.Web);
 }

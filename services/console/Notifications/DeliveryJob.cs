@@ -23,6 +23,8 @@ internal sealed partial class DeliveryJob(
 
     private static readonly TimeSpan _giveUpAfter = TimeSpan.FromDays(3);
 
+    public override IReadOnlyList<string> Tables => ["notifications", "password_requests"];
+
     /// <summary>Makes one attempt. Sending cannot be cancelled, because its outcome would then be unknown.</summary>
     /// <returns>Why it failed, or null.</returns>
     public async Task<string?> DeliverAsync(DueNotification due, CancellationToken cancellation)

@@ -37,6 +37,8 @@ internal sealed partial class LogFillJob(
 {
     private const int MaxConcurrency = 64;
 
+    public override IReadOnlyList<string> Tables => ["log_fills"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if ((await fills.ListAsync(cancellation)).FirstOrDefault(fill => !fill.Done) is not { } open)

@@ -92,7 +92,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         database.ExecuteAsync("delete from stale_forecasts", null, cancellation);
 
     /// <summary>
-    /// Returns the newest run and whether any forecast is stale. It uses one query, because it is polled every second.
+    /// Returns the newest run and whether any forecast is stale.
     /// </summary>
     /// <returns>Null before the first run.</returns>
     public Task<LastRun?> FindLastRunAsync(CancellationToken cancellation)

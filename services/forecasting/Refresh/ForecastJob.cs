@@ -40,6 +40,8 @@ internal sealed partial class ForecastJob(
     private TimeZoneInfo _timeZone = shop.TimeZone;
     private bool _hasStarted;
 
+    public override IReadOnlyList<string> Tables => ["forecast_runs", "stale_forecasts", "order_lines", "launches"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (!_timeZone.Equals(shop.TimeZone) || (!_hasStarted && await forecasts.LacksOutlooksAsync(cancellation)))

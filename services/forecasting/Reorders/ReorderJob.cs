@@ -14,6 +14,8 @@ internal sealed class ReorderJob(
 {
     private bool _hasRun;
 
+    public override IReadOnlyList<string> Tables => ["stale_projections"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         // A restart can bring other settings or another release.

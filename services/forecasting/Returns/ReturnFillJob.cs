@@ -15,6 +15,8 @@ internal sealed class ReturnFillJob(
 {
     private const string Query = $"limit=10000&kinds={nameof(OrderRefunded)},{nameof(OrderChanged)}";
 
+    public override IReadOnlyList<string> Tables => ["return_state"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (configuration["Services:Ingestion"] is null || await returns.FindFillAsync(cancellation) is not { } fill)

@@ -22,6 +22,8 @@ internal sealed class ReturnJob(
     private (long Changes, long? LastRun) _learnt;
     private TimeSpan _pause;
 
+    public override IReadOnlyList<string> Tables => ["return_state", "forecast_runs"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var version = await reader.ReadVersionAsync(cancellation);

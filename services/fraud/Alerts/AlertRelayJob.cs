@@ -13,7 +13,7 @@ namespace Ecom.Fraud.Alerts;
 /// </summary>
 internal sealed partial class AlertRelayJob(
     EventLogStore events, Broker broker, Leases leases, ILogger<AlertRelayJob> logger)
-    : LeasedJob("alert-relay", TimeSpan.FromSeconds(1), leases, logger)
+    : LeasedJob("alert-relay", TimeSpan.FromMilliseconds(250), leases, logger)
 {
     public const string Exchange = "fraud.alerts";
 
@@ -28,11 +28,17 @@ internal sealed partial class AlertRelayJob(
     private const int BatchSize = 100;
     private const int MaxDeliveries = 20;
 
+    public override IReadOnlyList<string> Tables => ["alert_events"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         await DeclareAsync(cancellation);
         await using var channel = await broker.OpenChannelAsync(cancellation);
-        await events.ListenAsync(() => RelayAsync(channel, cancellation), cancellation);
+        while (await RelayAsync(channel, cancellation) || await WaitAsync(cancellation))
+        {
+        }
+
+        cancellation.ThrowIfCancellationRequested();
     }
 
     /// <returns>Whether more events may be waiting.</returns>

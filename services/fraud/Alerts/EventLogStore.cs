@@ -1,4 +1,3 @@
-using System.Data;
 using Ecom.Fraud.Payments;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Restores;
@@ -37,8 +36,7 @@ internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider cloc
                 with ordinality as event (
                     event_id, alert_id, case_id, kind, version, body, message_type, routing_key, made_by, trace_parent,
                     at, number)
-            order by number;
-            notify alert_events
+            order by number
             """;
 
         return connection.ExecuteAsync(
@@ -58,36 +56,6 @@ internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider cloc
                 times = events.Select(one => one.At.UtcDateTime).ToArray(),
             },
             cancellation);
-    }
-
-    /// <summary>Calls <paramref name="read"/> whenever events were added, until it throws or is cancelled.</summary>
-    /// <param name="read">
-    /// Returns whether more events are waiting, in which case it is called again immediately.
-    /// </param>
-    /// <param name="cancellation">Stops listening.</param>
-    public async Task ListenAsync(Func<Task<bool>> read, CancellationToken cancellation)
-    {
-        await using var listener = await database.OpenConnectionAsync(cancellation);
-        await listener.ExecuteAsync("listen alert_events", null, cancellation);
-        try
-        {
-            while (true)
-            {
-                if (!await read())
-                {
-                    // Poll as well, because replicas of earlier releases do not notify.
-                    await listener.WaitAsync(TimeSpan.FromSeconds(1), cancellation);
-                }
-            }
-        }
-        finally
-        {
-            // The connection returns to the pool and must not keep listening.
-            if (listener.State == ConnectionState.Open)
-            {
-                await listener.ExecuteAsync("unlisten *", null, CancellationToken.None);
-            }
-        }
     }
 
     /// <summary>Returns the position of the latest event, or 0 if there is none.</summary>

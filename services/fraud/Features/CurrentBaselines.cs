@@ -7,6 +7,8 @@ namespace Ecom.Fraud.Features;
 internal sealed class CurrentBaselines(BaselineStore store, ILogger<CurrentBaselines> logger)
     : PollingCache("the baselines", TimeSpan.FromSeconds(5), logger)
 {
+    public override IReadOnlyList<string> Tables => ["baselines"];
+
     public Baselines Value { get; private set; } = Baselines.Prior;
 
     protected override async Task RefreshAsync(CancellationToken cancellation) =>

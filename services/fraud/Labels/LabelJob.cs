@@ -17,6 +17,8 @@ internal sealed class LabelJob(
     private long _scanAfter;
     private long _newest;
 
+    public override IReadOnlyList<string> Tables => ["labels", "recent_changes"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var isFullScan = clock.GetUtcNow() >= _nextFullScan;

@@ -16,6 +16,8 @@ internal sealed class CounterJob(
 
     private DateTimeOffset _checkedUntil;
 
+    public override IReadOnlyList<string> Tables => ["counters", "rule_changes"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var hasMore = cache.Current.IsChanging;

@@ -10,8 +10,8 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Fraud.Rules;
 
 /// <summary>
-/// Caches the rules and lists on each replica and polls for changes every second. The snapshot is replaced atomically,
-/// so a payment never sees two versions.
+/// Caches the rules and lists on each replica. The snapshot is replaced atomically, so a payment never sees two
+/// versions.
 /// </summary>
 internal sealed partial class CurrentRules(
     ChangeLogStore changes,
@@ -26,6 +26,8 @@ internal sealed partial class CurrentRules(
     : PollingCache("the rules", TimeSpan.FromSeconds(1), logger)
 {
     private volatile RulesSnapshot? _snapshot;
+
+    public override IReadOnlyList<string> Tables => ["rule_changes"];
 
     /// <summary>The current snapshot.</summary>
     public RulesSnapshot Snapshot =>

@@ -5,9 +5,7 @@ using Ecom.Storage.Artefacts;
 
 namespace Ecom.Fraud.Scoring;
 
-/// <summary>
-/// Caches the champion, challenger and cost policy on each replica as one snapshot, and polls for changes every second.
-/// </summary>
+/// <summary>Caches the champion, challenger and cost policy on each replica as one snapshot.</summary>
 internal sealed partial class CurrentModels(
     ModelStore models,
     PolicyStore policies,
@@ -22,6 +20,8 @@ internal sealed partial class CurrentModels(
     private readonly LoadedModels _loaded = new(artefacts, shop);
     private volatile ModelsSnapshot? _snapshot;
     private string? _currency;
+
+    public override IReadOnlyList<string> Tables => ["model_roles", "policies"];
 
     /// <summary>The current snapshot.</summary>
     public ModelsSnapshot Snapshot =>

@@ -28,6 +28,8 @@ internal sealed class CountJob(
     // More recent payments are probably still being counted.
     private static readonly TimeSpan _gracePeriod = TimeSpan.FromSeconds(5);
 
+    public override IReadOnlyList<string> Tables => ["uncounted", "waiting_bank_results", "labels"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var before = clock.GetUtcNow() - _gracePeriod;

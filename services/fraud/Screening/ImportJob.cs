@@ -34,6 +34,8 @@ internal sealed class ImportJob(
     // Imports pause while the online state is lost, because models are not trained on degraded decisions.
     private bool IsLost => generations.Active.IsLost;
 
+    public override IReadOnlyList<string> Tables => ["imported_messages", "generations"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         while (!IsLost && await queue.ReadAsync(BatchSize, cancellation) is { Messages.Count: > 0 } page)

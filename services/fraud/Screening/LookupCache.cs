@@ -20,6 +20,8 @@ internal sealed class LookupCache(
     private volatile Dictionary<string, string>? _announced;
     private Dictionary<string, string>? _applied;
 
+    public override IReadOnlyList<string> Tables => ["shared_settings"];
+
     /// <summary>The document with the current version of each file.</summary>
     public static SharedSettings Versions { get; } = SharedSettings.Lookups with
     {

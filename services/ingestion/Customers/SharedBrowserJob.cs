@@ -6,5 +6,7 @@ namespace Ecom.Ingestion.Customers;
 internal sealed class SharedBrowserJob(SharedBrowserStore browsers, Leases leases, ILogger<SharedBrowserJob> logger)
     : LeasedJob("shared-browsers", TimeSpan.FromSeconds(5), leases, logger)
 {
+    public override IReadOnlyList<string> Tables => ["shared_browsers"];
+
     protected override Task RunAsync(CancellationToken cancellation) => browsers.PublishPendingAsync(cancellation);
 }

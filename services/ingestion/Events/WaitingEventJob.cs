@@ -19,6 +19,8 @@ internal sealed class WaitingEventJob(
 {
     private const int BatchSize = 200;
 
+    public override IReadOnlyList<string> Tables => ["rejections"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         // Half of the backlog is left to live events.

@@ -24,6 +24,8 @@ internal sealed class FirstTrainingJob(
     private static readonly TimeSpan _pause = TimeSpan.FromMilliseconds(500);
     private static readonly string[] _services = ["FeatureStore", "Training", "Forecasting", "Profiling", "Fraud"];
 
+    public override IReadOnlyList<string> Tables => ["training_requests", "imports"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await requests.FindAsync(cancellation) is not { } requestedAt)

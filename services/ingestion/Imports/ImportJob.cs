@@ -27,6 +27,8 @@ internal sealed partial class ImportJob(
     // A file that crashes the service must not do so for ever.
     private const int MaxAttempts = 4;
 
+    public override IReadOnlyList<string> Tables => ["imports"];
+
     /// <summary>Starts on a newly queued import without waiting for the next interval.</summary>
     public void Notify() => Wake();
 

@@ -11,6 +11,8 @@ internal sealed class LookupPublisher(
 {
     private volatile string? _damage;
 
+    public override IReadOnlyList<string> Tables => ["lookup_files"];
+
     public override string? Failure => _damage ?? base.Failure;
 
     protected override async Task<string?> ReadAsync(CancellationToken cancellation)

@@ -21,6 +21,8 @@ internal sealed class RequestJob(
     // A service that is down costs one timeout for each run, not for each request.
     private readonly ConcurrentDictionary<string, ServiceReply<ErasureStatus>> _down = [];
 
+    public override IReadOnlyList<string> Tables => ["privacy_requests"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         _down.Clear();

@@ -12,6 +12,8 @@ internal sealed class ProductIndexReader(
 {
     private long _position;
 
+    public override IReadOnlyList<string> Tables => ["products"];
+
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         const int Limit = 5000;

@@ -15,6 +15,8 @@ internal sealed class LogFillJob(
     Leases leases,
     ILogger<LogFillJob> logger) : LeasedJob("log-fill", TimeSpan.FromSeconds(2), leases, logger)
 {
+    public override IReadOnlyList<string> Tables => ["log_fill"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (configuration["Services:Ingestion"] is null || await store.FindAsync(cancellation) is not { } fill)

@@ -12,6 +12,8 @@ internal sealed class ClusterJob(ClusterStore store, TimeProvider clock, Leases 
     // The totals read all profiles, so a shop with a million customers is checked only every three hours.
     private static readonly TimeSpan _pausePerCustomer = TimeSpan.FromMilliseconds(10);
 
+    public override IReadOnlyList<string> Tables => ["changed_customers", "products"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await store.FindTotalsAsync(cancellation) is not { } shop)

@@ -4,7 +4,7 @@ using Ecom.Storage.Artefacts;
 
 namespace Ecom.Profiling.Predictions;
 
-/// <summary>Caches the promoted purchase models on each replica and polls for changes every second.</summary>
+/// <summary>Caches the promoted purchase models on each replica.</summary>
 internal sealed partial class CurrentPurchases(
     PredictionStore store, ArtefactCache artefacts, ILogger<CurrentPurchases> logger)
     : PollingCache("the purchase models", TimeSpan.FromSeconds(1), logger)
@@ -12,6 +12,8 @@ internal sealed partial class CurrentPurchases(
     public const string Model = "purchases";
 
     private volatile ServedPurchases? _served;
+
+    public override IReadOnlyList<string> Tables => ["promoted_models"];
 
     /// <summary>Null until the first models are promoted.</summary>
     public ServedPurchases? Served => _served;

@@ -10,6 +10,8 @@ internal sealed class CurrentScoring(ScoredCustomerStore scored, ILogger<Current
     private readonly Lock _lock = new();
     private volatile Scoring? _last;
 
+    public override IReadOnlyList<string> Tables => ["scorings"];
+
     /// <summary>The latest scoring run over all customers, or null before the first.</summary>
     public Scoring? Last => _last;
 

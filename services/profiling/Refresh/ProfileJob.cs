@@ -52,6 +52,12 @@ internal sealed class ProfileJob(
     private DateTimeOffset _levelledAt;
     private DateTimeOffset _prunedAt;
 
+    public override IReadOnlyList<string> Tables =>
+        ["changed_customers", "audiences", "campaigns", "segment_models", "promoted_models"];
+
+    // Customers also enter and leave audiences as time passes.
+    protected override TimeSpan MaxInterval => TimeSpan.FromSeconds(10);
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         bool hasMore;

@@ -11,6 +11,8 @@ internal sealed class RefillProgressReader(
     NpgsqlDataSource database, RedisEpoch epochs, RefillCheck refill, ILogger<RefillProgressReader> logger)
     : PollingCache("the progress of profiles", TimeSpan.FromSeconds(2), logger)
 {
+    public override IReadOnlyList<string> Tables => ["audience_clock"];
+
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var (storedEpoch, done, expected) = await database.QuerySingleAsync<(string?, long, long?)>(

@@ -11,6 +11,8 @@ internal sealed class RepurchaseJob(ReplenishmentStore store, Leases leases, ILo
 
     private (long Rows, long, long, long) _totals;
 
+    public override IReadOnlyList<string> Tables => ["changed_customers", "products"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var totals = await store.ReadTotalsAsync(cancellation);

@@ -4,9 +4,7 @@ using Ecom.Shops.Cleaning;
 
 namespace Ecom.Profiling.Rules;
 
-/// <summary>
-/// Caches the latest association rules, indexed by product, on each replica and polls for changes every second.
-/// </summary>
+/// <summary>Caches the latest association rules, indexed by product, on each replica.</summary>
 internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger)
     : PollingCache("the rules", TimeSpan.FromSeconds(1), logger)
 {
@@ -15,6 +13,8 @@ internal sealed class CurrentRules(RuleStore store, ILogger<CurrentRules> logger
 
     // Products in mined rules that are not listed in the catalogue. Their rules are served once they are.
     private string[] _unlisted = [];
+
+    public override IReadOnlyList<string> Tables => ["rule_runs", "products"];
 
     public ServedRules Served => _served;
 

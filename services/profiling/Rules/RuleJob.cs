@@ -17,6 +17,8 @@ internal sealed partial class RuleJob(
     ILogger<RuleJob> logger)
     : LeasedJob("rules", TimeSpan.FromSeconds(1), leases, logger)
 {
+    public override IReadOnlyList<string> Tables => ["rule_runs"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await FindDueAsync(cancellation) is not { } run)

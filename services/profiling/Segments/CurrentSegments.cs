@@ -4,12 +4,14 @@ using Ecom.Storage.Artefacts;
 
 namespace Ecom.Profiling.Segments;
 
-/// <summary>Caches the promoted segmentation on each replica and polls for changes every second.</summary>
+/// <summary>Caches the promoted segmentation on each replica.</summary>
 internal sealed partial class CurrentSegments(
     SegmentStore store, ArtefactCache artefacts, ILogger<CurrentSegments> logger)
     : PollingCache("the segmentation", TimeSpan.FromSeconds(1), logger)
 {
     private volatile ServedSegments? _served;
+
+    public override IReadOnlyList<string> Tables => ["segment_models"];
 
     /// <summary>Null until the first segmentation is promoted.</summary>
     public ServedSegments? Served => _served;

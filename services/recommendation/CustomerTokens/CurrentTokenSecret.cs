@@ -10,6 +10,8 @@ internal sealed class CurrentTokenSecret(TokenSecretStore store, ILogger<Current
     private readonly SemaphoreSlim _refreshing = new(1);
     private volatile TokenSecret? _now;
 
+    public override IReadOnlyList<string> Tables => ["customer_token_secret"];
+
     /// <summary>Null until an administrator creates a secret.</summary>
     public TokenSecret? Now => _now;
 

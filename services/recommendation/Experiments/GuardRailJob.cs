@@ -17,6 +17,8 @@ internal sealed partial class GuardRailJob(
     private const string Actor = "guard-rail";
     private readonly ILogger _logger = logger;
 
+    public override IReadOnlyList<string> Tables => ["experiments", "exposures", "outcome_events"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         foreach (var experiment in await experiments.ReadRunningAsync(cancellation))

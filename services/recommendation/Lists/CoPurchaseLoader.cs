@@ -10,6 +10,8 @@ internal sealed class CoPurchaseLoader(BasketStore baskets, CoPurchaseLists list
 {
     private long _revision;
 
+    public override IReadOnlyList<string> Tables => ["bought_together"];
+
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         if (await baskets.ReadCoPurchasesAsync(_revision, cancellation) is not { } newer)

@@ -20,6 +20,8 @@ internal sealed class OutcomeJob(
 {
     private DateTimeOffset _measuredUntil;
 
+    public override IReadOnlyList<string> Tables => ["outcome_events"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         while (await outcomes.CountAsync(cancellation) is { Events: > 0 } counted)

@@ -2,7 +2,7 @@ using Ecom.Hosting.Jobs;
 
 namespace Ecom.Recommendation.Products;
 
-/// <summary>Applies changed products to the catalogue several times a second.</summary>
+/// <summary>Applies changed products to the catalogue.</summary>
 internal sealed class CatalogueLoader(CatalogueStore store, Catalogue catalogue, ILogger<CatalogueLoader> logger)
     : PollingCache("the catalogue", TimeSpan.FromMilliseconds(300), logger)
 {
@@ -12,6 +12,8 @@ internal sealed class CatalogueLoader(CatalogueStore store, Catalogue catalogue,
     private static readonly TimeSpan _overlap = TimeSpan.FromSeconds(15);
 
     private DateTimeOffset _since = DateTimeOffset.UnixEpoch;
+
+    public override IReadOnlyList<string> Tables => ["products"];
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {

@@ -7,17 +7,19 @@ internal sealed class ProductHistoryLoader(
     ProductHistoryStore store, Catalogue catalogue, ILogger<ProductHistoryLoader> logger)
     : PollingCache("the ratings and first days of products", TimeSpan.FromSeconds(5), logger)
 {
-    private const int RowsPerCycle = 5_000;
-    private const int MaxSkippedCycles = 60;
+    private const int MinRowsForPause = 5_000;
+    private const int MaxPauseMs = 300_000;
 
-    private int _cyclesToSkip;
+    private long _dueAtMs;
     private int _products;
+
+    public override IReadOnlyList<string> Tables => ["products", "product_days"];
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         // During an import or a slow start, the rows may have been read before their products.
         var hasGrown = catalogue.Count > _products * 1.01;
-        if (_cyclesToSkip-- > 0 && !hasGrown)
+        if (Environment.TickCount64 < _dueAtMs && !hasGrown)
         {
             return;
         }
@@ -27,6 +29,9 @@ internal sealed class ProductHistoryLoader(
         var firstSeen = await store.ReadFirstSeenAsync(cancellation);
         catalogue.SetRatings(ratings);
         catalogue.SetFirstSeen(firstSeen);
-        _cyclesToSkip = Math.Min(MaxSkippedCycles, (ratings.Sum(one => one.Count) + firstSeen.Count) / RowsPerCycle);
+
+        // Each row earns a millisecond of pause.
+        var rows = ratings.Sum(one => one.Count) + firstSeen.Count;
+        _dueAtMs = Environment.TickCount64 + (rows < MinRowsForPause ? 0 : Math.Min(MaxPauseMs, rows));
     }
 }

@@ -4,12 +4,14 @@ using Ecom.Storage.Artefacts;
 
 namespace Ecom.Recommendation.Ratings;
 
-/// <summary>Holds the promoted rating model in memory. Each replica polls for changes.</summary>
+/// <summary>Holds the promoted rating model in each replica's memory.</summary>
 internal sealed partial class CurrentRatings(
     RatingStore store, ArtefactCache artefacts, ILogger<CurrentRatings> logger)
     : PollingCache("the rating model", TimeSpan.FromSeconds(2), logger)
 {
     private volatile ServedRatings? _served;
+
+    public override IReadOnlyList<string> Tables => ["rating_models"];
 
     /// <summary>The served model, or null until one has been promoted.</summary>
     public ServedRatings? Served => _served;

@@ -19,6 +19,8 @@ internal sealed class ContentUpdater(
 
     private (int Version, long? Generation, long Period) _inputs;
 
+    public override IReadOnlyList<string> Tables => ["products", "generations", "product_days"];
+
     protected override Task RefreshAsync(CancellationToken cancellation)
     {
         var (model, now, started) = (current.Served, clock.GetUtcNow(), Stopwatch.GetTimestamp());

@@ -8,7 +8,7 @@ using RefillCheck = Ecom.OnlineState.RefillCheck;
 
 namespace Ecom.Recommendation.Refresh;
 
-/// <summary>Holds the served generations and models in memory. Each replica refreshes them every second.</summary>
+/// <summary>Holds the served generations and models in each replica's memory.</summary>
 internal sealed partial class CurrentModel(
     GenerationStore generations,
     RolloutStore rollouts,
@@ -22,6 +22,8 @@ internal sealed partial class CurrentModel(
     private volatile ServedModel? _served;
     private volatile CandidateModel? _candidate;
     private volatile bool _isLost;
+
+    public override IReadOnlyList<string> Tables => ["generations", "rollouts"];
 
     /// <summary>The served model, or null until a model has been promoted and its lists have been built.</summary>
     public ServedModel? Served => _served;

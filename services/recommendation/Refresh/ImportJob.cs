@@ -22,6 +22,8 @@ internal sealed class ImportJob(
     // The maximum wait for an import that never pauses.
     private static readonly TimeSpan _maxWait = TimeSpan.FromMinutes(5);
 
+    public override IReadOnlyList<string> Tables => ["product_days", "bought_orders", "identities"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         await imported.TakeAsync(options.Value.ImportPause, _maxWait);

@@ -44,6 +44,11 @@ internal sealed partial class RefreshJob(
     private bool _hasRetriedFailed;
     private (Generation? Progress, DateTimeOffset Since) _failing;
 
+    public override IReadOnlyList<string> Tables => ["generations", "rollouts"];
+
+    // Each run saves a checkpoint, and an old one cannot be replayed from.
+    protected override TimeSpan MaxInterval => TimeSpan.FromSeconds(20);
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await epochs.TryReadPrimariesAsync() is not { } reading)

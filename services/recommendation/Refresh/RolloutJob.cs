@@ -13,6 +13,8 @@ internal sealed class RolloutJob(
     ILogger<RolloutJob> logger)
     : LeasedJob("rollouts", TimeSpan.FromSeconds(2), leases, logger)
 {
+    public override IReadOnlyList<string> Tables => ["rollouts", "rollout_visitors"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         await visitors.CountAsync(cancellation);

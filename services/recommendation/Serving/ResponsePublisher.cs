@@ -43,7 +43,8 @@ internal sealed partial class ResponsePublisher(ResponseStore store, ILogger<Res
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         var ticks = new SharedTicks(_interval);
-        while (await ticks.WaitAsync(stoppingToken))
+        while ((_pending is not null || await _waiting.Reader.WaitToReadAsync(stoppingToken))
+            && await ticks.WaitAsync(stoppingToken))
         {
             try
             {

@@ -9,8 +9,8 @@ using Ecom.Recommendation.Rules;
 namespace Ecom.Recommendation.Settings;
 
 /// <summary>
-/// Caches the merchandising settings in each replica. It polls for changes every second and replaces the snapshot
-/// atomically, so that a request never sees two versions.
+/// Caches the merchandising settings in each replica. It replaces the snapshot atomically, so that a request never sees
+/// two versions.
 /// </summary>
 internal sealed class CurrentSettings(
     ChangeStore changes,
@@ -29,6 +29,8 @@ internal sealed class CurrentSettings(
     private volatile SettingsSnapshot _now = SettingsSnapshot.Empty;
     private long _compiledAt;
     private bool _sawProducts;
+
+    public override IReadOnlyList<string> Tables => ["changes", "products"];
 
     /// <summary>The current settings.</summary>
     public SettingsSnapshot Now => _now;

@@ -18,6 +18,8 @@ internal sealed class Objections(ObjectionStore store, ILogger<Objections> logge
     private DateTime? _since;
     private volatile bool _isLoaded;
 
+    public override IReadOnlyList<string> Tables => ["profiling_consents", "identities"];
+
     /// <summary>Returns the visitor, or null if they object or the objections have not been loaded yet.</summary>
     public string? UnlessObjecting(string? visitor) =>
         visitor is not null && _isLoaded && !_hashes.ContainsKey(IdHash.Compute(visitor)) ? visitor : null;

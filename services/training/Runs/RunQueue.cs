@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Training.Runs;
 
 /// <summary>
-/// Polls for queued runs and executes a few at a time per replica. Runs of the same model execute one at a time and in
+/// Executes queued runs, a few at a time per replica. Runs of the same model execute one at a time and in
 /// order, because each is compared with the champion.
 /// </summary>
 /// <remarks>
@@ -22,42 +22,48 @@ internal sealed partial class RunQueue(
     Leases leases,
     ServiceIdentity identity,
     IOptions<TrainingOptions> options,
-    ILogger<RunQueue> logger) : BackgroundService
+    ILogger<RunQueue> logger) : Job(options.Value.PollInterval)
 {
     // A lease excludes other replicas from a model, but not other workers in this one.
     private readonly ConcurrentDictionary<string, bool> _active = new();
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(Enumerable.Range(0, options.Value.RunsThatFit).Select(_ => WorkAsync(stoppingToken)));
+    public override IReadOnlyList<string> Tables => ["runs"];
 
-    private async Task WorkAsync(CancellationToken stoppingToken)
+    // A worker that claims a run changes the table, which starts the next worker.
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var ticks = new SharedTicks(options.Value.PollInterval);
-        var outage = new Outage();
-        while (!stoppingToken.IsCancellationRequested)
+        var workers = Enumerable.Range(0, options.Value.RunsThatFit)
+            .Select(_ => (Work: Task.CompletedTask, Outage: new Outage())).ToArray();
+        do
         {
-            try
+            if (Array.FindIndex(workers, one => one.Work.IsCompleted) is >= 0 and var free)
             {
-                while (await RunNextAsync(stoppingToken))
-                {
-                }
+                workers[free].Work = WorkAsync(workers[free].Outage, stoppingToken);
+            }
+        }
+        while (await WaitAsync(stoppingToken));
 
-                outage.TryEnd();
-                await ticks.WaitAsync(stoppingToken);
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                return;
-            }
-            catch (Exception error)
-            {
-                if (outage.ShouldLog(error))
-                {
-                    LogFailed(error);
-                }
+        await Task.WhenAll(workers.Select(one => one.Work));
+    }
 
-                await Task.Delay(options.Value.PollInterval, TimeProvider.System, CancellationToken.None);
+    private async Task WorkAsync(Outage outage, CancellationToken stopping)
+    {
+        try
+        {
+            while (await RunNextAsync(stopping))
+            {
             }
+
+            outage.TryEnd();
+        }
+        catch (Exception error)
+        {
+            if (!stopping.IsCancellationRequested && outage.ShouldLog(error))
+            {
+                LogFailed(error);
+            }
+
+            RunAgain();
         }
     }
 

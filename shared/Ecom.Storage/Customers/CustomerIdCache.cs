@@ -18,6 +18,9 @@ public sealed class CustomerIdCache(NpgsqlDataSource database, ILogger<CustomerI
     private readonly Lock _lock = new();
     private long _last;
 
+    /// <inheritdoc />
+    public override IReadOnlyList<string> Tables => ["merged_customers"];
+
     /// <summary>Middleware that resolves the route value "customerId" and the query parameter "customer".</summary>
     public static async Task ResolveRequestAsync(HttpContext context, RequestDelegate next)
     {

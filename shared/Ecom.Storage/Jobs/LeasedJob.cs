@@ -3,13 +3,12 @@ using System.Diagnostics.Metrics;
 using Ecom.Hosting.Health;
 using Ecom.Hosting.Jobs;
 using Ecom.Hosting.Telemetry;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Ecom.Storage.Jobs;
 
 /// <summary>
-/// A periodic job that runs on one replica at a time. If it fails or its replica dies, the same or another replica
+/// A job that runs on one replica at a time. If it fails or its replica dies, the same or another replica
 /// continues.
 /// </summary>
 /// <remarks>
@@ -17,11 +16,12 @@ namespace Ecom.Storage.Jobs;
 /// stops.
 /// </remarks>
 /// <param name="name">Name of the lease.</param>
-/// <param name="interval">The time between runs.</param>
+/// <param name="interval">The least time between runs.</param>
 /// <param name="leases">The service's leases.</param>
 /// <param name="logger">The logger for failures.</param>
 public abstract partial class LeasedJob(string name, TimeSpan interval, Leases leases, ILogger logger)
-    : BackgroundService, IMonitoredJob
+    : Job(JobIntervalOverride.Shorten(interval, Environment.GetEnvironmentVariable(JobIntervalOverride.Variable))),
+        IMonitoredJob
 {
     /// <summary>The maximum time before another replica can take over the job of a replica that died.</summary>
     internal static readonly TimeSpan LeaseDuration = TimeSpan.FromSeconds(15);
@@ -33,9 +33,6 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
         "s",
         "The duration of one run of a job, even if it finds no work. Attributes: `ecom.job.name`.");
 
-    private readonly SharedTicks _ticks = new(
-        JobIntervalOverride.Shorten(interval, Environment.GetEnvironmentVariable(JobIntervalOverride.Variable)));
-
     private readonly Outage _outage = new();
     private volatile Stopwatch? _runTimer;
     private Lease? _lease;
@@ -44,12 +41,6 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// The maximum delay after a failure, so that an hourly job does not skip a run because of a short outage.
     /// </summary>
     internal TimeSpan RetryAfter { get; init; } = TimeSpan.FromMinutes(2);
-
-    /// <summary>The number of completed cycles, including those that failed or could not acquire the lease.</summary>
-    internal long Cycles { get; private set; }
-
-    /// <summary>The number of cycles that have begun.</summary>
-    internal long BegunCycles { get; private set; }
 
     /// <summary>
     /// A sentence that names the failed job without the cause, or null if its last run on this replica did not fail.
@@ -64,18 +55,11 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
     /// </summary>
     protected abstract Task RunAsync(CancellationToken cancellation);
 
-    /// <summary>Triggers a run now, or right after the current run ends.</summary>
-    protected internal void Wake() => _ticks.Wake();
-
-    /// <summary>Postpones the next run, so that costly work takes only a small share of the time.</summary>
-    protected void Pause(TimeSpan length) => _ticks.Pause(length);
-
     /// <inheritdoc />
     protected sealed override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         do
         {
-            BegunCycles++;
             try
             {
                 await RunIfFreeAsync(stoppingToken);
@@ -99,10 +83,8 @@ public abstract partial class LeasedJob(string name, TimeSpan interval, Leases l
                     Report(error);
                 }
             }
-
-            Cycles++;
         }
-        while (await _ticks.WaitAsync(_outage.IsOngoing ? RetryAfter : TimeSpan.MaxValue, stoppingToken));
+        while (await WaitAsync(_outage.IsOngoing ? RetryAfter : null, stoppingToken));
 
         await ReleaseLeaseAsync();
     }

@@ -6,8 +6,8 @@ using Npgsql;
 namespace Ecom.Storage.Jobs;
 
 /// <summary>
-/// Prunes old inbox rows, failed messages that were handled long ago, and leases that were never released. The outbox
-/// cleans up after itself.
+/// Prunes old inbox rows, failed messages that were handled long ago, leases that were never released, and old table
+/// changes. The outbox cleans up after itself.
 /// </summary>
 /// <remarks>
 /// A parked message can be replayed at any age, so its inbox row is retained in case it failed after taking effect. The
@@ -46,6 +46,13 @@ public sealed partial class MessageRetention(
         const string Handled = "delete from parked_messages where state <> 'parked' and handled_at < @before";
         const string Expired = "delete from leases where expires_at < @before";
 
+        // A writer must never wait for a statement that waits for another writer.
+        const string Sessions = """
+            delete from table_changes
+            where ctid = any(array(
+                select ctid from table_changes where changed_at < now() - interval '1 hour' for update skip locked))
+            """;
+
         var now = clock.GetUtcNow();
         var before = now.AddDays(-options.Value.InboxDays);
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -61,6 +68,7 @@ public sealed partial class MessageRetention(
 
         await connection.ExecuteAsync(Handled, new { before = now.AddDays(-options.Value.FailedDays) }, cancellation);
         await connection.ExecuteAsync(Expired, new { before = now.AddDays(-LeaseDays) }, cancellation);
+        await connection.ExecuteAsync(Sessions, null, cancellation);
         return pruned;
     }
 

@@ -10,14 +10,21 @@ namespace Ecom.Storage.Postgres;
 /// </remarks>
 internal sealed class CursorGuard(IEnumerable<CursorFeed> feeds)
 {
+    /// <summary>Selects whether the server has been checked, which costs much less than checking it.</summary>
+    public const string IsChecked = $"select exists (select from cursor_server where server = {ThisServer})";
+
+    private const string ThisServer = """
+        concat_ws(
+            ' ', extract(epoch from pg_postmaster_start_time()), 'cursor_server'::regclass::oid,
+            (select oid from pg_database where datname = current_database()))
+        """;
+
     private const string IsStandby = "select pg_is_in_recovery();";
 
     private readonly string _sql = $"""
         do $do$
         declare
-            this_server text := concat_ws(
-                ' ', extract(epoch from pg_postmaster_start_time()), 'cursor_server'::regclass::oid,
-                (select oid from pg_database where datname = current_database()));
+            this_server text := {ThisServer};
             min_position bigint := extract(epoch from now()) * 1e6;
             is_first_start boolean;
         begin

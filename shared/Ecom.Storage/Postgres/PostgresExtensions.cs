@@ -3,6 +3,7 @@ using System.Reflection;
 using Dapper;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
+using Ecom.Hosting.Jobs;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
@@ -50,7 +51,10 @@ public static class PostgresExtensions
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
         builder.Services.AddHostedService(services => services.GetRequiredService<Migrator>());
         builder.Services.AddSingleton<CursorGuard>().AddSingleton(services => new PostgresWatch(
-            services.GetRequiredService<CursorGuard>(), services.GetRequiredService<NpgsqlDataSource>()));
+            services.GetRequiredService<CursorGuard>(),
+            services.GetRequiredService<NpgsqlDataSource>(),
+            services.GetRequiredService<ServiceIdentity>(),
+            services.GetRequiredService<JobWaker>()));
         builder.Services.AddHostedService(services => services.GetRequiredService<PostgresWatch>());
         builder.Services.AddSingleton(CursorFeed.FromColumn("merged_customers", "number"));
         builder.Services.AddHostedService<RestoreRecovery>();

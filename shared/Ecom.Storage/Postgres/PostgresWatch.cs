@@ -1,11 +1,17 @@
+using System.Diagnostics;
+using Ecom.Hosting;
 using Ecom.Hosting.Jobs;
+using Ecom.Storage.Jobs;
 using Microsoft.Extensions.Hosting;
 using Npgsql;
 
 namespace Ecom.Storage.Postgres;
 
-/// <summary>Queries PostgreSQL every second, which tells a silent server from a request that is only slow.</summary>
-/// <remarks>The query is the cursor guard's, because a pooler can keep connections open during a failover.</remarks>
+/// <summary>
+/// Asks PostgreSQL which tables have changed: every second, and four times a second while there are changes. The
+/// responses also tell a silent server from a request that is only slow.
+/// </summary>
+/// <remarks>The query includes the cursor guard's, because a pooler can keep connections open in a failover.</remarks>
 public sealed class PostgresWatch : BackgroundService
 {
     /// <summary>The number of seconds without a response after which a waiting request fails.</summary>
@@ -21,17 +27,26 @@ public sealed class PostgresWatch : BackgroundService
             and query_start < now() - nullif(current_setting('idle_in_transaction_session_timeout'), '0')::interval
         """;
 
-    private const int QueriesPerSweep = 10;
+    private const string Query = $"{CursorGuard.IsChecked}; {TableChanges.Versions}";
 
     private static readonly TimeSpan _second = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan _sweepInterval = TimeSpan.FromSeconds(10);
     private static readonly Lock _resizing = new();
 
     private readonly CursorGuard _guard;
     private readonly NpgsqlDataSource _database;
+    private readonly ServiceIdentity _identity;
+    private readonly TableChanges _changes;
+    private readonly SharedTicks _ticks = new(_second / 4);
+    private readonly Stopwatch _sinceSweep = Stopwatch.StartNew();
     private volatile int _responses;
     private int _spareThreads;
 
-    internal PostgresWatch(CursorGuard guard, NpgsqlDataSource database) => (_guard, _database) = (guard, database);
+    internal PostgresWatch(CursorGuard guard, NpgsqlDataSource database, ServiceIdentity identity, JobWaker jobs)
+    {
+        (_guard, _database, _identity, _changes) = (guard, database, identity, new TableChanges(jobs));
+        jobs.Written += _ticks.NotifyChange;
+    }
 
     /// <summary>Waits for work that needs PostgreSQL, for as long as the server responds.</summary>
     /// <exception cref="SilentPostgresException">The server is silent. The work is not cancelled.</exception>
@@ -65,12 +80,18 @@ public sealed class PostgresWatch : BackgroundService
         // While the server is silent, Npgsql blocks a thread for each cancellation and keep-alive message, and another
         // for whoever waits for that connection. Without spare threads, requests that need no database would wait too.
         var blockable = 3 * new NpgsqlConnectionStringBuilder(_database.ConnectionString).MaxPoolSize;
-        var (ticks, query) = (new SharedTicks(_second), Task.CompletedTask);
-        while (await ticks.WaitAsync(stoppingToken))
+        while (await _ticks.WaitAsync(maxInterval: _second, TimeSpan.MaxValue, stoppingToken))
         {
-            // The health check reports a query that fails.
+            var query = Task.Run(() => QueryAsync(stoppingToken), stoppingToken);
+            await query.WaitAsync(_second, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             SetSpareThreads(query.IsCompletedSuccessfully ? 0 : blockable);
-            query = query.IsCompleted ? Task.Run(() => QueryAsync(stoppingToken), stoppingToken) : query;
+
+            // The health check reports a query that fails.
+            await query.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (query.IsFaulted)
+            {
+                _changes.Reset();
+            }
         }
 
         SetSpareThreads(0);
@@ -78,11 +99,31 @@ public sealed class PostgresWatch : BackgroundService
 
     private async Task QueryAsync(CancellationToken cancellation)
     {
-        await _guard.CheckAsync(_database, cancellation);
-        if (++_responses % QueriesPerSweep == 0)
+        var sql = Query;
+        if (_sinceSweep.Elapsed >= _sweepInterval)
         {
-            await _database.ExecuteAsync(EndStalledSessions, null, cancellation);
+            sql += $"; {EndStalledSessions}";
+            _sinceSweep.Restart();
         }
+
+        var (isChecked, versions) = await ReadAsync(sql, cancellation);
+        _responses++;
+        if (!isChecked)
+        {
+            await _guard.CheckAsync(_database, cancellation);
+        }
+
+        if (_changes.Apply(versions))
+        {
+            _ticks.NotifyChange();
+        }
+    }
+
+    private async Task<(bool, IEnumerable<(string, string)>)> ReadAsync(string sql, CancellationToken cancellation)
+    {
+        await using var connection = await _database.OpenConnectionAsync(cancellation);
+        await using var results = await connection.QueryMultipleAsync(sql, new { _identity.Instance }, cancellation);
+        return (await results.ReadSingleAsync<bool>(), await results.ReadAsync<(string, string)>());
     }
 
     private void SetSpareThreads(int count)

@@ -29,7 +29,7 @@ public static class RedisExtensions
         builder.Services.AddSingleton(services => new BulkRedis(
             services.GetRequiredService<IConnectionMultiplexer>(),
             CreateOptions(configured, $"{services.GetRequiredService<ServiceIdentity>().Name}-bulk")));
-        builder.Services.AddSingleton<RedisEpoch>().AddSingleton<RedisCircuitBreaker>();
+        builder.Services.AddSingleton<RedisEpoch>().AddSingleton<RedisCircuitBreaker>().AddHostedService<RedisWatch>();
         builder.Services.AddSingleton(services => new RedisCheck(
             services.GetRequiredService<IConnectionMultiplexer>(), hasFallback, () => tlsFailure));
         builder.Services.AddOptions<RedisOptions>().BindConfiguration(RedisOptions.Section).ValidateOnStart();

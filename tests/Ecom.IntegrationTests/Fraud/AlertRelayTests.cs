@@ -81,28 +81,6 @@ public sealed class AlertRelayTests(Backends backends) : IClassFixture<Backends>
             again.Select(one => (one.MessageId, one.Body.ToString())).Distinct().Order());
     }
 
-    [Fact]
-    public async Task A_new_alert_notifies_listeners_on_every_replica()
-    {
-        await using var service = await StartAsync();
-        await using var listener = new NpgsqlConnection(_database.ConnectionString + ";Pooling=false");
-        await listener.OpenAsync();
-        await listener.ExecuteAsync("listen alert_events");
-        using var client = service.CreateClient(Scopes.Fraud);
-
-        for (var i = 1; i <= 3; i++)
-        {
-            var payment = new
-            {
-                paymentId = $"p{i}", customerId = $"c{i}", amount = 100, currency = "GBP",
-                cardFingerprint = $"k{i}", deviceId = "d",
-            };
-            (await client.PostAsJsonAsync("/v1/assess", payment)).EnsureSuccessStatusCode();
-        }
-
-        Assert.True(await listener.WaitAsync(TimeSpan.FromMinutes(1)));
-    }
-
     private Task<ServiceHost> StartAsync() =>
         ServiceHost.StartAsync(app => app.AddFraud(), app => app.MapFraud(), _configuration);
 

@@ -6,10 +6,10 @@ namespace Ecom.IntegrationTests.Lending;
 /// <summary>Returns a service's tables and sequences to the state in which its migrations left them.</summary>
 internal static class ServiceTables
 {
-    // The table cursor_server describes the server, and belongs to the connections that stay open.
+    // Two tables describe the server, and belong to the connections that stay open.
     private const string Tables = """
-        pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r' and relname <> 'cursor_server'
-            and pg_relation_size(oid) > 0
+        pg_class where relnamespace = current_schema()::regnamespace and relkind = 'r'
+            and relname not in ('cursor_server', 'table_changes') and pg_relation_size(oid) > 0
         """;
 
     /// <summary>Returns the statements that write the present rows and positions of sequences again.</summary>

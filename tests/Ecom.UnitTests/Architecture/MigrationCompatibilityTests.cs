@@ -104,8 +104,8 @@ public sealed class MigrationCompatibilityTests
         var created = statements.Select(one => Capture(one, @"create (?:unlogged )?table (\w+) ")).ToHashSet();
         created.Remove("");
         return statements.Where(statement =>
-            !Is(statement, $"^({Explained}|comment on |analyze |grant )")
-            && !Is(statement, "^create (unlogged table|table|view|sequence|type|function|statistics) ")
+            !Is(statement, $"^({Explained}|comment on |analyze |grant |call watch_tables)")
+            && !Is(statement, "^create (unlogged table|table|view|sequence|type|function|procedure|statistics) ")
             && !created.Contains(Capture(statement, @"^(?:alter table|insert into|create .*? on) (\w+)"))
             && !IsSafeAlteration(statement, code));
     }

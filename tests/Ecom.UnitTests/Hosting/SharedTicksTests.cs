@@ -24,11 +24,36 @@ public sealed class SharedTicksTests
         paused.Pause(TimeSpan.FromDays(1));
 
         var wait = paused.WaitAsync(default);
-        await new SharedTicks(TimeSpan.FromDays(1)).WaitAsync(TimeSpan.FromMilliseconds(50), default);
+        await new SharedTicks(TimeSpan.FromMilliseconds(50)).WaitAsync(default);
 
         Assert.False(wait.IsCompleted);
         paused.Wake();
         Assert.True(await wait);
+    }
+
+    [Fact]
+    public void Without_a_change_the_waits_double_up_to_their_limit()
+    {
+        var ticks = new SharedTicks(TimeSpan.FromSeconds(5));
+        List<long> runs = [0];
+        while (runs.Count < 8)
+        {
+            runs.Add(ticks.NextPoll(runs[^1], changedAtMs: 0, TimeSpan.FromMinutes(1)));
+        }
+
+        Assert.Equal([0, 5, 10, 20, 40, 80, 140, 200], runs.Select(ms => ms / 1_000));
+    }
+
+    [Fact]
+    public async Task A_change_does_not_shorten_the_interval()
+    {
+        var ticks = new SharedTicks(TimeSpan.FromDays(1));
+        ticks.NotifyChange();
+
+        var wait = ticks.WaitAsync(TimeSpan.FromDays(2), TimeSpan.MaxValue, default);
+        await new SharedTicks(TimeSpan.FromMilliseconds(50)).WaitAsync(default);
+
+        Assert.False(wait.IsCompleted);
     }
 
     [Fact]

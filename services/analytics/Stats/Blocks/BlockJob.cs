@@ -12,6 +12,8 @@ internal sealed class BlockJob(
     private static readonly TimeSpan _minIdle = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan _maxDelay = TimeSpan.FromMinutes(5);
 
+    public override IReadOnlyList<string> Tables => ["stale_days"];
+
     protected override Task RunAsync(CancellationToken cancellation) =>
         blocks.RebuildAsync(shop.GetDay(clock.GetUtcNow()), _minIdle, _maxDelay, cancellation);
 }

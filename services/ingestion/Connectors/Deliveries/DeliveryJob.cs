@@ -26,6 +26,8 @@ internal sealed class DeliveryJob(
     // The other connectors wait meanwhile.
     private static readonly TimeSpan _maxFetchTime = TimeSpan.FromSeconds(30);
 
+    public override IReadOnlyList<string> Tables => ["connectors", "connector_deliveries"];
+
     /// <summary>Looks for pending deliveries now.</summary>
     public void Notify() => Wake();
 

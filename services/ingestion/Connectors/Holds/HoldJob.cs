@@ -23,6 +23,8 @@ internal sealed class HoldJob(
 {
     private const int OrdersPerSearch = 2_000;
 
+    public override IReadOnlyList<string> Tables => ["connectors", "order_holds"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var active = Array.FindAll(
@@ -34,6 +36,8 @@ internal sealed class HoldJob(
             return;
         }
 
+        // The answers of fraud change without a change here.
+        RunAgain();
         foreach (var ids in unreleased.Chunk(OrdersPerSearch).DefaultIfEmpty([]))
         {
             await holds.RecordAsync(await findHeldOrders(new(ids), cancellation), holding, cancellation);

@@ -26,6 +26,8 @@ internal sealed partial class PullJob(
     private const int MaxPending = 2_000;
     private const int MaxSingleFailures = 3;
 
+    public override IReadOnlyList<string> Tables => ["connectors", "connector_deliveries"];
+
     /// <summary>Looks for due pulls now.</summary>
     public void Notify() => Wake();
 

@@ -60,12 +60,16 @@ internal sealed class CheckoutLinkJob(
     ConnectorStore connectors, CheckoutLinkStore links, Leases leases, ILogger<CheckoutLinkJob> logger)
     : LeasedJob("checkout-links", TimeSpan.FromSeconds(10), leases, logger)
 {
+    public override IReadOnlyList<string> Tables => ["connectors"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         foreach (var connector in await connectors.ListAsync(cancellation))
         {
             if (connector is { Protocol: ShopifyProtocol, Settings.Paused: false })
             {
+                // The event log is not watched, because it changes all the time.
+                RunAgain();
                 await links.LinkAsync(connector, cancellation);
             }
         }

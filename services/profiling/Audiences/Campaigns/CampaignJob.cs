@@ -6,6 +6,8 @@ namespace Ecom.Profiling.Audiences.Campaigns;
 internal sealed class CampaignJob(CampaignResultStore results, Leases leases, ILogger<CampaignJob> logger)
     : LeasedJob("campaigns", TimeSpan.FromSeconds(2), leases, logger)
 {
+    public override IReadOnlyList<string> Tables => ["campaigns"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         foreach (var id in await results.ListDueAsync(cancellation))

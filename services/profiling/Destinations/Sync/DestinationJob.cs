@@ -5,9 +5,13 @@ namespace Ecom.Profiling.Destinations.Sync;
 /// <summary>Syncs all destinations from one replica. They run in parallel, so a slow tool delays only itself.</summary>
 internal sealed class DestinationJob(
     ScheduleStore schedule, SyncRound round, Leases leases, ILogger<DestinationJob> logger)
-    : LeasedJob("destinations", _interval, leases, logger)
+    : LeasedJob("destinations", TimeSpan.FromMilliseconds(500), leases, logger)
 {
-    private static readonly TimeSpan _interval = TimeSpan.FromSeconds(1);
+    public override IReadOnlyList<string> Tables =>
+        ["destinations", "destination_syncs", "destination_properties", "destination_erasures", "audience_members"];
+
+    // A tool is also read at intervals, and failed steps are retried.
+    protected override TimeSpan MaxInterval => TimeSpan.FromSeconds(10);
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
@@ -28,7 +32,8 @@ internal sealed class DestinationJob(
                     running.Add(id, SyncAsync(id, stop.Token));
                 }
 
-                await Task.Delay(_interval / 2, cancellation);
+                await WaitAsync(cancellation);
+                cancellation.ThrowIfCancellationRequested();
             }
         }
         finally
@@ -44,6 +49,7 @@ internal sealed class DestinationJob(
         while (await round.RunAsync(id, cancellation))
         {
             cancellation.ThrowIfCancellationRequested();
+            RunAgain();
         }
     }
 }

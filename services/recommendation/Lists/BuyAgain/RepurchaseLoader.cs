@@ -14,6 +14,8 @@ internal sealed class RepurchaseLoader(
     // A small shop is read every few seconds, and the largest sample every seven minutes.
     private static readonly TimeSpan _pausePerLine = TimeSpan.FromMilliseconds(2);
 
+    public override IReadOnlyList<string> Tables => ["bought_orders", "products"];
+
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var (sample, lines) = (new List<IEnumerable<Purchase>>(), 0);

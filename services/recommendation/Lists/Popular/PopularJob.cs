@@ -15,6 +15,8 @@ internal sealed class PopularJob(
     ILogger<PopularJob> logger)
     : LeasedJob("popular", options.Value.PopularInterval, leases, logger)
 {
+    public override IReadOnlyList<string> Tables => ["product_days", "bought_orders", "products"];
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var (days, length) = (options.Value.PopularDays, options.Value.ListLength * 2);

@@ -6,6 +6,8 @@ namespace Ecom.Recommendation.Lists.Popular;
 internal sealed class PopularLoader(ListStore lists, PopularLists popular, ILogger<PopularLoader> logger)
     : PollingCache("popular products", TimeSpan.FromSeconds(1), logger)
 {
+    public override IReadOnlyList<string> Tables => ["product_days", "bought_orders", "products"];
+
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var read = await lists.ReadPopularAsync();

@@ -1,0 +1,1 @@
+call watch_tables('api_keys', 'notifications', 'password_requests');

@@ -1,0 +1,1 @@
+call watch_tables('generations', 'log_fills', 'shop_events');

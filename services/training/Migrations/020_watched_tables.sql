@@ -1,0 +1,1 @@
+call watch_tables('runs');

@@ -1,0 +1,59 @@
+using Microsoft.Extensions.Hosting;
+
+namespace Ecom.Hosting.Jobs;
+
+/// <summary>Background work that runs when one of its tables changes, or else at an interval.</summary>
+/// <remarks>
+/// After a change, a job also runs once more after one interval, then after two, four and so on. This finds work that
+/// becomes due with time, such as a retry, and work whose change was not reported.
+/// </remarks>
+/// <param name="interval">The time between runs, which is a minimum if the job has <see cref="Tables"/>.</param>
+public abstract class Job(TimeSpan interval) : BackgroundService
+{
+    private readonly SharedTicks _ticks = new(interval);
+
+    /// <summary>The tables whose changes wake the job. A migration must pass each to <c>watch_tables</c>.</summary>
+    public virtual IReadOnlyList<string> Tables => [];
+
+    /// <summary>The number of completed cycles, including those that failed or found no work.</summary>
+    internal long Cycles { get; private set; }
+
+    /// <summary>The number of cycles that have begun.</summary>
+    internal long BegunCycles { get; private set; } = 1;
+
+    /// <summary>The number of calls of <see cref="RunAgain"/>.</summary>
+    internal long Notifications { get; private set; }
+
+    /// <summary>The longest time between runs while none of the <see cref="Tables"/> changes.</summary>
+    protected virtual TimeSpan MaxInterval => TimeSpan.FromMinutes(1);
+
+    /// <summary>Triggers a run as soon as the interval allows.</summary>
+    protected internal void RunAgain()
+    {
+        Notifications++;
+        _ticks.NotifyChange();
+    }
+
+    /// <summary>Triggers a run now, or right after the current run ends.</summary>
+    protected internal void Wake() => _ticks.Wake();
+
+    /// <summary>Postpones the next run, so that costly work takes only a small share of the time.</summary>
+    protected void Pause(TimeSpan length) => _ticks.Pause(length);
+
+    /// <summary>Ends a cycle and waits until the next one is due.</summary>
+    /// <returns>False if it was cancelled.</returns>
+    protected Task<bool> WaitAsync(CancellationToken cancellation) => WaitAsync(retryAfter: null, cancellation);
+
+    /// <summary>Ends a cycle that may have failed. A failed one is repeated without waiting for a change.</summary>
+    /// <param name="retryAfter">After a failure, the longest time to wait.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <returns>False if it was cancelled.</returns>
+    protected async Task<bool> WaitAsync(TimeSpan? retryAfter, CancellationToken cancellation)
+    {
+        Cycles++;
+        var maxInterval = Tables is [] || retryAfter is not null ? TimeSpan.Zero : MaxInterval;
+        var isDue = await _ticks.WaitAsync(maxInterval, retryAfter ?? TimeSpan.MaxValue, cancellation);
+        BegunCycles++;
+        return isDue;
+    }
+}
