@@ -28,7 +28,7 @@ internal sealed partial class ConsumerWatch(
         var timeout = options.Value.MissingConsumerTimeout;
         long? since = null;
         var outage = new Outage(clock);
-        using var timer = new PeriodicTimer(timeout / 6, clock);
+        using var timer = new PeriodicTimer(timeout / 2, clock);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
             try
@@ -36,6 +36,7 @@ internal sealed partial class ConsumerWatch(
                 var unconsumed = await FindUnconsumedAsync(stoppingToken);
                 outage.TryEnd();
                 since = unconsumed is null ? null : since ?? clock.GetTimestamp();
+                timer.Period = timeout / (since is null ? 2 : 6);
                 if (since is { } begin && clock.GetElapsedTime(begin) >= timeout)
                 {
                     since = null;

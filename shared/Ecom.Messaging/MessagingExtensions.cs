@@ -72,7 +72,7 @@ public static class MessagingExtensions
         builder.Services.AddSingleton<FailedMessages>();
         builder.Services.AddSingleton<LateFailures>();
         builder.Services.AddSingleton<ParkedMessages>();
-        builder.Services.AddSingleton<ParkedCounts>().AddSingleton<QueueMetrics>();
+        builder.Services.AddHosted<ParkedCounts>().AddSingleton<QueueMetrics>();
         builder.Services.AddSingleton<Replay>();
         builder.Services.AddHostedService<OutboxRelay>();
         builder.Services.AddHostedService<ConsumerWatch>();

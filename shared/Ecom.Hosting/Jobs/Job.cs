@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microsoft.Extensions.Hosting;
 
 namespace Ecom.Hosting.Jobs;
@@ -11,6 +12,9 @@ namespace Ecom.Hosting.Jobs;
 public abstract class Job(TimeSpan interval) : BackgroundService
 {
     private readonly SharedTicks _ticks = new(interval);
+
+    // Idle jobs that all ran at once would keep the whole connection pool open.
+    private readonly double _jitter = RandomNumberGenerator.GetInt32(80, 101) / 100.0;
 
     /// <summary>The tables whose changes wake the job. A migration must pass each to <c>watch_tables</c>.</summary>
     public virtual IReadOnlyList<string> Tables => [];
@@ -51,7 +55,7 @@ public abstract class Job(TimeSpan interval) : BackgroundService
     protected async Task<bool> WaitAsync(TimeSpan? retryAfter, CancellationToken cancellation)
     {
         Cycles++;
-        var maxInterval = Tables is [] || retryAfter is not null ? TimeSpan.Zero : MaxInterval;
+        var maxInterval = Tables is [] || retryAfter is not null ? TimeSpan.Zero : MaxInterval * _jitter;
         var isDue = await _ticks.WaitAsync(maxInterval, retryAfter ?? TimeSpan.MaxValue, cancellation);
         BegunCycles++;
         return isDue;

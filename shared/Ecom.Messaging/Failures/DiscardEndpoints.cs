@@ -36,7 +36,7 @@ internal static class DiscardEndpoints
         }
 
         var discarded = await parked.DiscardAsync(id, ErrorEndpoints.Client(context), discard.Reason!, cancellation);
-        await counts.RefreshAsync(cancellation);
+        await counts.ReloadAsync(cancellation);
         if (await parked.FindAsync(id, cancellation) is not { } row)
         {
             return ErrorEndpoints.NotFound();
@@ -71,7 +71,7 @@ internal static class DiscardEndpoints
 
         var discarded = await parked.DiscardAsync(
             filter, ErrorEndpoints.Limit(discard), ErrorEndpoints.Client(context), discard.Reason!, cancellation);
-        await counts.RefreshAsync(cancellation);
+        await counts.ReloadAsync(cancellation);
         return await ErrorEndpoints.CountRemainingAsync(discarded, filter, parked, cancellation);
     }
 

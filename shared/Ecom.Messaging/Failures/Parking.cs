@@ -10,20 +10,18 @@ namespace Ecom.Messaging.Failures;
 
 /// <summary>
 /// Drains this service's error queues into the table <c>parked_messages</c>, acknowledging each message after its row
-/// is committed. Also refreshes the counts for health checks and metrics.
+/// is committed.
 /// </summary>
 internal sealed partial class Parking(
     Broker broker,
     ConsumerQueues consumers,
     FailureQueues queues,
     ParkedMessages parked,
-    ParkedCounts counts,
     Unbundling bundles,
     TimeProvider clock,
     ILogger<Parking> logger) : BackgroundService
 {
     private const ushort Prefetch = 20;
-    private static readonly TimeSpan _recount = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan _wait = TimeSpan.FromSeconds(2);
 
     private string? _reported;
@@ -48,8 +46,7 @@ internal sealed partial class Parking(
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => consumers.Names.Count == 0
         ? Task.CompletedTask
-        : Task.WhenAll(
-            RepeatAsync(ParkUntilInterruptedAsync, stoppingToken), RepeatAsync(CountAsync, stoppingToken));
+        : RepeatAsync(stoppingToken);
 
     // Logs a reason once, regardless of how often the operation is retried.
     private void LogOnce(string reason)
@@ -61,13 +58,13 @@ internal sealed partial class Parking(
         }
     }
 
-    private async Task RepeatAsync(Func<CancellationToken, Task> work, CancellationToken stopping)
+    private async Task RepeatAsync(CancellationToken stopping)
     {
         while (!stopping.IsCancellationRequested)
         {
             try
             {
-                await work(stopping);
+                await ParkUntilInterruptedAsync(stopping);
             }
             catch (OperationCanceledException) when (stopping.IsCancellationRequested)
             {
@@ -135,15 +132,6 @@ internal sealed partial class Parking(
                 LogNotStored(message.MessageId, message.Queue, error.Message);
                 await Task.Delay(_wait, clock, stopping);
             }
-        }
-    }
-
-    private async Task CountAsync(CancellationToken stopping)
-    {
-        while (true)
-        {
-            await counts.RefreshAsync(stopping);
-            await Task.Delay(_recount, clock, stopping);
         }
     }
 

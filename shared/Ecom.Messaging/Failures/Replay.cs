@@ -14,7 +14,7 @@ internal sealed class Replay(Broker broker, ParkedMessages parked, ParkedCounts 
     {
         await using var channel = await broker.OpenChannelAsync(cancellation);
         var found = await parked.ReplayAsync(id, by, row => PublishAsync(channel, row, cancellation), cancellation);
-        await counts.RefreshAsync(cancellation);
+        await counts.ReloadAsync(cancellation);
         return found;
     }
 
@@ -26,7 +26,7 @@ internal sealed class Replay(Broker broker, ParkedMessages parked, ParkedCounts 
         await using var channel = await broker.OpenChannelAsync(cancellation);
         var replayed = await parked.ReplayAsync(
             filter, limit, by, row => PublishAsync(channel, row, cancellation), cancellation);
-        await counts.RefreshAsync(cancellation);
+        await counts.ReloadAsync(cancellation);
         return replayed;
     }
 

@@ -33,4 +33,4 @@ begin
 end
 $$;
 
-call watch_tables('erased_ids', 'merged_customers', 'reinstated_ids', 'shared_settings');
+call watch_tables('erased_ids', 'merged_customers', 'parked_messages', 'reinstated_ids', 'shared_settings');
