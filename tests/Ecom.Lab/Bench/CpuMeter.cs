@@ -47,7 +47,8 @@ internal sealed class CpuMeter(InstanceDirectory instance)
         return spent.Where(pair => pair.Value > 0).OrderByDescending(pair => pair.Value).ToDictionary();
     }
 
-    private async Task<Dictionary<string, double>> CoresAsync(TimeSpan during, CancellationToken cancellation)
+    /// <summary>Returns the cores that each process uses during a time.</summary>
+    public async Task<Dictionary<string, double>> CoresAsync(TimeSpan during, CancellationToken cancellation)
     {
         Start();
         await Task.Delay(during, cancellation);

@@ -5,11 +5,14 @@ using Ecom.Cli.Services;
 
 namespace Ecom.Lab.Bench;
 
-/// <summary>Measures the memory and CPU use of idle services, and the start-up time of the system.</summary>
+/// <summary>Measures the memory, CPU and transactions of idle services, and the start-up time of the system.</summary>
 internal sealed class FootprintBench(InstanceDirectory instance)
 {
     private const double KibibytesPerMebibyte = 1024;
     private static readonly TimeSpan _settle = TimeSpan.FromSeconds(30);
+
+    // An idle job runs once a minute.
+    private static readonly TimeSpan _window = TimeSpan.FromMinutes(1);
 
     /// <summary>Seconds from starting until every service is ready.</summary>
     public static BenchTarget Ready { get; } = new(10, 5, AtLeast: false);
@@ -23,10 +26,16 @@ internal sealed class FootprintBench(InstanceDirectory instance)
         var services = ServiceDefinition.All.Select(service => service.Name).ToHashSet();
         RunningSystem.Require(instance.Root);
         report("waiting until the system is idle, then measuring");
-        return ToResult(services, await new CpuMeter(instance).IdleAsync(cancellation), ready);
+        var meter = new CpuMeter(instance);
+        await meter.IdleAsync(cancellation);
+        var before = await InstanceDatabase.CountTransactionsAsync(instance, cancellation);
+        var cores = await meter.CoresAsync(_window, cancellation);
+        var transactions = await InstanceDatabase.CountTransactionsAsync(instance, cancellation) - before;
+        return ToResult(services, cores, transactions / _window.TotalSeconds, ready);
     }
 
-    private BenchResult ToResult(HashSet<string> services, IReadOnlyDictionary<string, double> cores, double? ready)
+    private BenchResult ToResult(
+        HashSet<string> services, Dictionary<string, double> cores, double transactionsPerSecond, double? ready)
     {
         var memory = ProcessTree.Read(instance).ToDictionary(group => group.Key, group => group.Select(Read).ToArray());
         double Percent(bool ofServices) => Math.Round(
@@ -40,6 +49,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
             ["serversProportionalMiB"] = Sum(read => read.Proportional, ofServices: false),
             ["idlePercentOfCore"] = Percent(ofServices: true),
             ["serversIdlePercentOfCore"] = Percent(ofServices: false),
+            ["transactionsPerSecond"] = Math.Round(transactionsPerSecond, 1),
         };
         if (ready is { } seconds)
         {

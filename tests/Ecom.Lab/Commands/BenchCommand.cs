@@ -305,7 +305,7 @@ internal static class BenchCommand
     {
         var cold = new Option<bool>("--cold") { Description = "Stops everything first and times the start." };
         var json = Json();
-        var command = new Command("footprint", "Memory and CPU use when idle.") { cold, json };
+        var command = new Command("footprint", "Memory, CPU and transactions when idle.") { cold, json };
         command.SetAction((parsed, cancellation) => ShowAsync(
             async report =>
             [

@@ -80,7 +80,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
 
         report("counting decisions, and re-evaluating some");
         await new Backlog(client).DrainAsync(report, cancellation);
-        var rows = await DecisionRows.ReadAsync(GetConnectionString(), _run, cancellation);
+        var rows = await DecisionRows.ReadAsync(InstanceDatabase.GetConnectionString(instance), _run, cancellation);
         var changed = await CountChangedAsync(cancellation);
         return new FraudOutcome
         {
@@ -183,14 +183,6 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
 
     private Task<AssessRequests> RequestsAsync(CancellationToken cancellation) =>
         AssessRequests.OpenAsync(client.Address(Service), _keys["checkout"], HttpLanes, cancellation);
-
-    private string GetConnectionString() =>
-        new NpgsqlConnectionStringBuilder(
-            _given.Postgres ?? new PostgresServer(instance, durable: true).ConnectionString)
-        {
-            Database = EcomSystem.Database,
-            Pooling = false,
-        }.ConnectionString;
 
     private async Task<long> CountChangedAsync(CancellationToken cancellation)
     {
