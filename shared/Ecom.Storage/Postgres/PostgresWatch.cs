@@ -88,10 +88,6 @@ public sealed class PostgresWatch : BackgroundService
 
             // The health check reports a query that fails.
             await query.WaitAsync(stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            if (query.IsFaulted)
-            {
-                _changes.Reset();
-            }
         }
 
         SetSpareThreads(0);
@@ -121,9 +117,17 @@ public sealed class PostgresWatch : BackgroundService
 
     private async Task<(bool, IEnumerable<(string, string)>)> ReadAsync(string sql, CancellationToken cancellation)
     {
-        await using var connection = await _database.OpenConnectionAsync(cancellation);
-        await using var results = await connection.QueryMultipleAsync(sql, new { _identity.Instance }, cancellation);
-        return (await results.ReadSingleAsync<bool>(), await results.ReadAsync<(string, string)>());
+        try
+        {
+            await using var connection = await _database.OpenConnectionAsync(cancellation);
+            await using var read = await connection.QueryMultipleAsync(sql, new { _identity.Instance }, cancellation);
+            return (await read.ReadSingleAsync<bool>(), await read.ReadAsync<(string, string)>());
+        }
+        catch
+        {
+            _changes.Reset();
+            throw;
+        }
     }
 
     private void SetSpareThreads(int count)

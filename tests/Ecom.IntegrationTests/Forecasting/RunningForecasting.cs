@@ -137,6 +137,7 @@ internal sealed class RunningForecasting : IAsyncDisposable
         await ConsumedAsync();
         await PassAsync(0);
         using var run = await Service.CreateClient("ops").PostAsync("/v1/forecast-runs", null);
+        run.EnsureSuccessStatusCode();
         await JobCycle.RunAsync<ForecastJob>(Service);
         await PassAsync(0);
     }

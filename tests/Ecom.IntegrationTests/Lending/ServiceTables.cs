@@ -43,8 +43,9 @@ internal static class ServiceTables
     {
         await using var connection = await database.OpenConnectionAsync();
         return await connection.QuerySingleAsync<string>("""
-            select string_agg((oid, relname, relnatts, relchecks, relhastriggers)::text, '' order by oid)
+            select string_agg((oid, relname, relnatts, relchecks)::text, '' order by oid)
                 || (select count(*) from pg_attribute where attisdropped)
+                || (select string_agg((oid, tgenabled)::text, '' order by oid) from pg_trigger)
             from pg_class where relnamespace = current_schema()::regnamespace
             """);
     }
