@@ -165,13 +165,13 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
     private async Task<WorkItem[]> ReadSendersAsync(CancellationToken cancellation)
     {
-        var health = await api.Ingestion($"v1/data-health").GetAsync<DataHealthReport>(cancellation);
+        var senders = await api.Ingestion($"v1/data-health/senders").GetAsync<Sender[]>(cancellation);
         var connectors = await api.Ingestion($"v1/connectors").GetAsync<ConnectorResponse[]>(cancellation);
         var faults = connectors.Where(one => one.State.Tone == Tone.Bad)
             .Select(one => one.ConnectorId)
             .Select(id => (Title: $"Repair the connector {id}", Href: Links.Escape($"/connectors/{id}")))
             .ToList();
-        if (health.Senders.Where(sender => sender.IsSilent).ToArray() is [var first, .. var others])
+        if (senders.Where(sender => sender.IsSilent).ToArray() is [var first, .. var others])
         {
             var more = others.Length > 0 ? $" and {Format.Count(others.Length, "other")}" : "";
             faults.Add(($"Check the silent sender {first.Client}{more}", "/data-health"));
