@@ -28,17 +28,11 @@ internal sealed class RedisServer(InstanceDirectory instance, bool durable, stri
 
     public async Task StartAsync(CancellationToken cancellation)
     {
-        var isNew = !instance.Processes.IsSupervised(Name);
-        if (isNew)
+        if (!instance.Processes.IsSupervised(Name))
         {
             await LaunchAsync(cancellation);
         }
 
-        await ServerStart.WaitAsync(instance, Name, ListensAsync, cancellation);
-
-        // Redis is loading its files. Without a boost it would get a third of a core, competing with the services that
-        // wait for it.
-        using var boost = isNew && instance.Processes.Find(Name) is { } loading ? new PriorityBoost(loading.Id) : null;
         await ServerStart.WaitAsync(
             instance, Name, async token => await ListensAsync(token) && await IsReadyAsync(), cancellation);
     }

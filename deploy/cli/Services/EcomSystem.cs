@@ -130,11 +130,6 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     {
         using var systemLock = await LockAsync(report, cancellation);
         var redis = await FindOwnRedisAsync(ServerChoice.HadContainers(instance), cancellation);
-        if (redis is not null && !purge)
-        {
-            await RedisCompaction.RunAsync(redis, report, cancellation);
-        }
-
         var names = instance.Processes.All()
             .Select(process => process.Name)
             .Except(PrivateInfrastructure.Processes)

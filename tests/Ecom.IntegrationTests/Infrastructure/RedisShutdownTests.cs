@@ -60,31 +60,6 @@ public sealed class RedisShutdownTests(Backends backends) : IClassFixture<Backen
         Assert.NotEqual(first, await EpochAsync(redis));
     }
 
-    [Fact]
-    public async Task Only_a_long_command_log_is_compacted_before_a_stop()
-    {
-        const string Overwrite = "for i = 1, 1000 do redis.call('SET', KEYS[1], string.rep('x', 10000) .. i) end";
-        var redis = await backends.StartOwnRedisAsync();
-        var reported = new List<string>();
-        await using (var writer = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + Timeouts))
-        {
-            await writer.GetDatabase().ScriptEvaluateAsync(Overwrite, ["key"]);
-            await Eventually.BeTrueAsync(() => Task.FromResult(BytesOnDisk() > 10_000_000));
-        }
-
-        await RedisCompaction.RunAsync(redis.Configuration + Timeouts, reported.Add, default);
-        await RedisCompaction.RunAsync(redis.Configuration + Timeouts, reported.Add, default);
-        await redis.StopAsync();
-
-        Assert.StartsWith("redis compacts its file", Assert.Single(reported));
-        Assert.InRange(BytesOnDisk(), 10_000, 20_000);
-        await redis.StartAsync();
-        await using var reader = await ConnectionMultiplexer.ConnectAsync(redis.Configuration + Timeouts);
-        Assert.EndsWith("x1000", (string?)await reader.GetDatabase().StringGetAsync("key"));
-
-        int BytesOnDisk() => redis.ReadFiles().Sum(file => file.Value.Length);
-    }
-
     // Stopping the system must still succeed.
     [Fact]
     public async Task A_read_only_or_unavailable_server_is_reported_and_does_not_block_a_stop()
@@ -102,9 +77,6 @@ public sealed class RedisShutdownTests(Backends backends) : IClassFixture<Backen
         Assert.False(await orderly.TryCloseAsync());
         await redis.KillAsync();
         Assert.False(await orderly.TryCloseAsync());
-        var reported = new List<string>();
-        await RedisCompaction.RunAsync(redis.Configuration, reported.Add, default);
-        Assert.StartsWith("redis did not compact its file", Assert.Single(reported));
     }
 
     // Reads the epoch both as decisions do, batched with their values, and as the monitor does.
