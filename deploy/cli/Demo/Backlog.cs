@@ -42,8 +42,8 @@ internal sealed class Backlog(SystemClient client)
 
             if (left > 0 && read % 8 == 0)
             {
-                report(string.Join(
-                    " · ", [$"{left:N0} messages are in flight", .. Services.Zip(health, Explain).OfType<string>()]));
+                var delays = Services.Zip(health, Explain).OfType<string>();
+                report(string.Join(" · ", [$"{left:N0} messages are left to process", .. delays]));
             }
 
             await Task.Delay(left == 0 ? _quietInterval : _interval, cancellation);

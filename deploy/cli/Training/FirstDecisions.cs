@@ -27,17 +27,25 @@ internal sealed class FirstDecisions(SystemClient client)
         "/v1/segments",
         response => response["customersWaiting"]?.GetValue<long>() == 0 ? response["modelVersion"] : null);
 
+    /// <summary>Requests forecasts, and waits for all results.</summary>
     /// <exception cref="SetupException">A result is still missing after five minutes.</exception>
     public async Task PrepareAsync(Action<string> report, CancellationToken cancellation)
     {
         await client.PostAsync("forecasting", "/v1/forecast-runs", null, cancellation);
+        await WaitAsync(report, cancellation);
+    }
+
+    /// <summary>Waits for all results, once the forecasts have been requested.</summary>
+    /// <exception cref="SetupException">A result is still missing after five minutes.</exception>
+    public async Task WaitAsync(Action<string> report, CancellationToken cancellation)
+    {
         await AwaitChampionAsync(_lists, report, cancellation);
         await AwaitChampionAsync(_segments, report, cancellation);
 
         // Each segment has its own rules, so start this run after the segments.
         await client.PostAsync("profiling", "/v1/rule-runs", null, cancellation);
-        await WaitAsync("forecasts", ForecastsFinishedAsync, report, cancellation);
-        await WaitAsync("rules", RulesFinishedAsync, report, cancellation);
+        await WaitForAsync("forecasts", ForecastsFinishedAsync, report, cancellation);
+        await WaitForAsync("association rules", RulesFinishedAsync, report, cancellation);
 
         Task<bool> ForecastsFinishedAsync() => FinishedAsync("forecasting", "/v1/forecast-runs", cancellation);
 
@@ -48,11 +56,11 @@ internal sealed class FirstDecisions(SystemClient client)
     {
         if (await ChampionAsync() is null)
         {
-            report($"no {served.Name}: there is no champion yet");
+            report($"no {served.Name} yet, because they have no model");
             return;
         }
 
-        await WaitAsync($"{served.Name} of the champion", ServesAsync, report, cancellation);
+        await WaitForAsync(served.Name, ServesAsync, report, cancellation);
 
         async Task<int?> ChampionAsync() =>
             (int?)(await client.GetAsync("training", $"/v1/models/{served.Model}/champion", cancellation))?["version"];
@@ -83,7 +91,7 @@ internal sealed class FirstDecisions(SystemClient client)
         return runs.Count > 0 && runs[0]["state"]?.GetValue<string>() == "succeeded";
     }
 
-    private static async Task WaitAsync(
+    private static async Task WaitForAsync(
         string what, Func<Task<bool>> isReady, Action<string> report, CancellationToken cancellation)
     {
         var watch = Stopwatch.StartNew();
@@ -98,7 +106,7 @@ internal sealed class FirstDecisions(SystemClient client)
             await Task.Delay(_interval, cancellation);
         }
 
-        report($"{what} are there");
+        report($"{what} are ready");
     }
 
     private sealed record Served(

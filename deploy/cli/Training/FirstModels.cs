@@ -33,7 +33,7 @@ internal sealed class FirstModels(SystemClient client)
             reasons[trainer] = error ?? await WhyNoChampionAsync(trainer, model, cancellation);
         }
 
-        await new FirstDecisions(client).PrepareAsync(report, cancellation);
+        await new FirstDecisions(client).WaitAsync(report, cancellation);
         return reasons;
     }
 

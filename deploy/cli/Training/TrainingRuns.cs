@@ -77,9 +77,18 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
             return run["error"]?.ToString() ?? $"The run was {run["state"]}.";
         }
 
-        report($"{run["trainer"]}: trained on {run["dataSet"]?["rows"]} rows");
+        report($"trained {Describe(run)} on {(long?)run["dataSet"]?["rows"]:N0} rows");
         return null;
     }
+
+    private static string Describe(JsonNode run) => $"the {run["model"]} model ({run["trainer"]})";
+
+    // The stages of a running trainer name its settings and scores. They are in the run's log.
+    private static string DescribeProgress(JsonNode run) =>
+        (string?)run["state"] == "queued" ? $"{Describe(run)} is {run["stage"]}"
+        : (int)(4 * ((double?)run["progress"] ?? 0)) is > 0 and var quarters
+            ? $"training {Describe(run)}: {25 * quarters} %"
+            : $"training {Describe(run)}";
 
     private async Task PromoteFirstAsync(string model, Action<string> report, CancellationToken cancellation)
     {
@@ -107,7 +116,7 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
 
     private async Task<JsonNode> WaitAsync(string runId, Action<string> report, CancellationToken cancellation)
     {
-        var stage = string.Empty;
+        string? reported = null;
         while (true)
         {
             var run = await client.GetAsync("training", $"/v1/runs/{runId}", cancellation)
@@ -117,11 +126,9 @@ internal sealed class TrainingRuns(SystemClient client, string reason)
                 return run;
             }
 
-            var now = run["stage"]!.GetValue<string>();
-            if (now != stage && now.Length > 0)
+            if (DescribeProgress(run) is var progress && progress != reported)
             {
-                report($"{run["trainer"]}: {now}");
-                stage = now;
+                report(reported = progress);
             }
 
             await Task.Delay(_interval, cancellation);

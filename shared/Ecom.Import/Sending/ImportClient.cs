@@ -55,7 +55,8 @@ public sealed class ImportClient(IngestionGateway gateway)
             import = await gateway.SendAsync<ImportStatus>(HttpMethod.Get, path, () => null, cancellation);
             if (before == 0 || import.ProcessedEvents != before)
             {
-                progress(import.TotalEvents == 0 ? "Reading" : "Events", import.ProcessedEvents, import.TotalEvents);
+                var stage = import.TotalEvents == 0 ? "Reading the files and storing products" : "Storing events";
+                progress(stage, import.ProcessedEvents, import.TotalEvents);
             }
         }
 
@@ -110,7 +111,7 @@ public sealed class ImportClient(IngestionGateway gateway)
 
             file = await gateway.SendAsync<UploadedFile>(HttpMethod.Put, $"{route}?offset={file.Received}",
                 () => new ByteArrayContent(chunk, 0, length), cancellation);
-            progress("Uploading (MB)", (int)(file.Received / 1_000_000), (int)(file.Size / 1_000_000));
+            progress("Uploading (kB)", (int)(file.Received / 1_000), (int)(file.Size / 1_000));
         }
     }
 }

@@ -130,7 +130,7 @@ public sealed class PackageTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.NotEmpty(summary["recommendations"]!["items"]!.AsArray());
         Assert.NotEmpty(summary["forecasts"]!.AsArray());
         Assert.NotNull(summary["profile"]);
-        Assert.Contains("segments of the champion are there", output, StringComparison.Ordinal);
+        Assert.Contains("segments are ready", output, StringComparison.Ordinal);
 
         var screen = output[output.IndexOf("The demo is ready", StringComparison.Ordinal)..].TrimEnd().Split('\n');
         Assert.InRange(screen.Length, 10, 24);

@@ -190,7 +190,7 @@ public sealed partial class ImportTests(IngestionFixture ingestion) : IClassFixt
     public async Task An_interrupted_command_returns_to_its_import()
     {
         string[] files = [Write("shop.csv", ImportApi.Orders(_id, 3))];
-        await Assert.ThrowsAsync<OperationCanceledException>(() => RunCommandAsync(files, stopAt: "Events"));
+        await Assert.ThrowsAsync<OperationCanceledException>(() => RunCommandAsync(files, stopAt: "Storing events"));
 
         var report = await RunCommandAsync(files);
 

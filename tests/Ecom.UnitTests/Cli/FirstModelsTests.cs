@@ -56,8 +56,8 @@ public sealed class FirstModelsTests : IAsyncLifetime
 
         await new FirstDecisions(client).PrepareAsync(output.Add, default);
 
-        Assert.Contains("no segments: there is no champion yet", output);
-        Assert.DoesNotContain("segments of the champion are there", output);
+        Assert.Contains("no segments yet, because they have no model", output);
+        Assert.DoesNotContain("segments are ready", output);
     }
 
     [Fact]
