@@ -22,6 +22,7 @@ using Ecom.Hosting;
 using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
 using Ecom.Messaging;
+using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -50,7 +51,7 @@ internal static class Composition
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ForecastStore>();
-        builder.Services.AddSingleton<RunStore>();
+        builder.Services.AddSingleton<RunStore>().AddSingleton<ArrivingHistoryStore>();
         builder.Services.AddSingleton<ShopEstimateStore>().AddSingleton<PlannedGrowthStore>();
         builder.Services.AddSingleton<OutlookReader>();
         builder.Services.AddSingleton<OutlookScopeReader>().AddSingleton<KnownDaysReader>();
@@ -81,7 +82,7 @@ internal static class Composition
         builder.Services.AddSingleton<ShopModel>();
         builder.Services.AddSingleton<ShopModelCache>();
         builder.Services.AddSingleton<MethodComparison>();
-        builder.Services.AddSingleton<ForecastUpdates>();
+        builder.Services.AddSingleton<ForecastPass>().AddSingleton<ForecastUpdates>();
         builder.Services.AddHostedService<ForecastJob>();
         builder.Services.AddReplenishment();
         builder.Services.AddHealthChecks().AddCheck(

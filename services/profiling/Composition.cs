@@ -28,6 +28,7 @@ using Ecom.Profiling.Segments;
 using Ecom.Storage.Artefacts;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
+using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Redis;
 using Ecom.Storage.Restores;
@@ -77,6 +78,7 @@ internal static class Composition
         builder.Services.AddSingleton<IRestoreStep, SegmentRestoreWriter>();
         builder.AddMessaging(typeof(Composition).Assembly);
         builder.Services.AddHostedService<RefillProgressReader>();
+        builder.Services.AddSingleton<ArrivingHistoryStore>().AddSingleton<ProfileUpkeep>().AddSingleton<RefreshPass>();
         builder.Services.AddHostedService<ProfileJob>();
         builder.Services.AddHostedService<RuleJob>().AddHostedService<RepurchaseJob>();
         builder.Services.AddHostedService<AudienceSizeJob>();

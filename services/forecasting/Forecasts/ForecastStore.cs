@@ -87,18 +87,25 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         await transaction.CommitAsync(cancellation);
     }
 
-    /// <summary>Clears the stale markers. Call it at the start of a run, which will see every change so far.</summary>
-    public Task ClearStaleAsync(CancellationToken cancellation) =>
-        database.ExecuteAsync("delete from stale_forecasts", null, cancellation);
+    /// <summary>Clears the stale markers and requests for another run, because this one will see all changes.</summary>
+    public Task BeginRunAsync(long runId, CancellationToken cancellation)
+    {
+        const string Sql = """
+            delete from stale_forecasts;
+            update forecast_runs set again = false where run_id = @runId and again;
+            """;
 
-    /// <summary>
-    /// Returns the newest run and whether any forecast is stale.
-    /// </summary>
+        return database.ExecuteAsync(Sql, new { runId }, cancellation);
+    }
+
+    /// <summary>Returns the newest run and whether any forecast is stale.</summary>
     /// <returns>Null before the first run.</returns>
     public Task<LastRun?> FindLastRunAsync(CancellationToken cancellation)
     {
         const string Sql = """
-            select run_id, origin, finished_at, exists (select from stale_forecasts) as has_stale
+            select run_id, origin, finished_at, exists (select from stale_forecasts) as has_stale,
+                   exists (select from arriving_history where began_at > requested_at)
+                       and not exists (select from forecasts) as awaits_history
             from forecast_runs order by run_id desc limit 1
             """;
 
@@ -287,4 +294,7 @@ internal sealed record LastRun
 
     /// <summary>Whether sales or the method of any product changed since it was forecast.</summary>
     public required bool HasStale { get; init; }
+
+    /// <summary>Whether it was waiting for the shop's first sales when an import began.</summary>
+    public required bool AwaitsHistory { get; init; }
 }

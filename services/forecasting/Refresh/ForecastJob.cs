@@ -1,35 +1,27 @@
-using System.Diagnostics;
-using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Evaluation;
 using Ecom.Forecasting.Forecasts;
-using Ecom.Forecasting.Histories;
-using Ecom.Forecasting.Prices.History;
 using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Telemetry;
 using Ecom.Shops;
 using Ecom.Storage.Jobs;
+using Ecom.Storage.Orders;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Refresh;
 
 /// <summary>
-/// Forecasts all active products in runs, and updates products that sold between runs. A run saves its cursor in each
-/// batch's transaction, so that any replica can resume it.
+/// Chooses the next piece of work: a run over all products, an update of those that sold since, or a backtest. During
+/// an import it only updates products and performs the runs that are requested.
 /// </summary>
-internal sealed partial class ForecastJob(
-    SalesStore sales,
-    PriceHistoryStore prices,
-    DemandReader demand,
-    ShopModelCache learning,
+internal sealed class ForecastJob(
+    ForecastPass pass,
     ForecastUpdates updates,
-    ForecastStore forecasts,
-    RunStore runs,
-    ShopEstimateStore estimates,
-    AccuracyStore accuracy,
     ShopBacktest backtest,
-    CorrectionStore corrections,
-    AssortmentForecaster forecaster,
+    RunStore runs,
+    ForecastStore forecasts,
+    SalesStore sales,
+    ArrivingHistoryStore history,
     Shop shop,
     IOptions<ForecastingOptions> options,
     TimeProvider clock,
@@ -40,9 +32,43 @@ internal sealed partial class ForecastJob(
     private TimeZoneInfo _timeZone = shop.TimeZone;
     private bool _hasStarted;
 
-    public override IReadOnlyList<string> Tables => ["forecast_runs", "stale_forecasts", "order_lines", "launches"];
+    public override IReadOnlyList<string> Tables =>
+        ["forecast_runs", "stale_forecasts", "order_lines", "launches", "arriving_history"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
+    {
+        await RequestRunIfIncompatibleAsync(cancellation);
+        var import = await history.ReadStateAsync(cancellation);
+        if (import == ImportState.Ended)
+        {
+            await runs.RequestFreshRunAsync(cancellation);
+            await history.ClearAsync(cancellation);
+        }
+
+        var last = await forecasts.FindLastRunAsync(cancellation);
+        var needsUpdate = last is { HasStale: true } && !updates.IsPaused;
+        var isRunDue = import == ImportState.Arriving
+            ? last is { FinishedAt: null, AwaitsHistory: false }
+            : await IsRunDueAsync(last, needsUpdate, cancellation);
+        if (isRunDue)
+        {
+            await ForecastAllAsync(cancellation);
+        }
+        else if (last?.Origin is { } origin)
+        {
+            if (needsUpdate)
+            {
+                await updates.UpdateAsync(last.RunId, origin, cancellation);
+            }
+            else if (import != ImportState.Arriving)
+            {
+                await backtest.ContinueAsync(last.RunId, origin, cancellation);
+            }
+        }
+    }
+
+    // The stored forecasts may be for another time zone, or from an older release.
+    private async Task RequestRunIfIncompatibleAsync(CancellationToken cancellation)
     {
         if (!_timeZone.Equals(shop.TimeZone) || (!_hasStarted && await forecasts.LacksOutlooksAsync(cancellation)))
         {
@@ -51,117 +77,21 @@ internal sealed partial class ForecastJob(
         }
 
         _hasStarted = true;
-        var last = await forecasts.FindLastRunAsync(cancellation);
-        var fresh = clock.GetUtcNow() - last?.FinishedAt < options.Value.RefreshInterval ? last : null;
-        if (fresh is not null && (!fresh.HasStale || updates.IsPaused))
-        {
-            if (fresh.Origin is { } origin)
-            {
-                await backtest.ContinueAsync(fresh.RunId, origin, cancellation);
-            }
-
-            return;
-        }
-
-        if (await sales.ReadLastDayAsync(cancellation) is not { } lastDay)
-        {
-            return;
-        }
-
-        // The first sale of a new day starts a run, so that all forecasts have the same origin.
-        if (fresh?.Origin == lastDay)
-        {
-            await updates.UpdateAsync(fresh.RunId, lastDay, cancellation);
-            return;
-        }
-
-        var run = await runs.RequestRunAsync(cancellation);
-        using var span = Telemetry.Source.StartActivity("forecast demand");
-        await span.WatchAsync(ForecastAllAsync(run, lastDay, cancellation));
     }
 
-    private async Task ForecastAllAsync(ForecastRun run, DateOnly origin, CancellationToken cancellation)
+    // The first sale of a new day starts a run, so that all forecasts have the same origin.
+    private async Task<bool> IsRunDueAsync(LastRun? last, bool needsUpdate, CancellationToken cancellation) =>
+        last?.FinishedAt is not { } finishedAt
+        || clock.GetUtcNow() - finishedAt >= options.Value.RefreshInterval
+        || (needsUpdate && await sales.ReadLastDayAsync(cancellation) != last.Origin);
+
+    private async Task ForecastAllAsync(CancellationToken cancellation)
     {
-        var started = Stopwatch.GetTimestamp();
-        if (run.ProductCursor.Length == 0)
+        if (await sales.ReadLastDayAsync(cancellation) is not null)
         {
-            await forecasts.ClearStaleAsync(cancellation);
-        }
-
-        await sales.ApplyTimeZoneAsync(cancellation);
-        await prices.RefreshAsync(origin, cancellation);
-        var learnt = await learning.LearnAsync(run.RunId, origin, cancellation);
-        var products = run.Products;
-        var batches = demand.ReadWithTodayAsync(run.ProductCursor, origin, learnt.Shop, cancellation).ReadAheadAsync()
-            .Select(async (IReadOnlyList<ProductHistory> batch, CancellationToken _) => await Pipeline.ConvertAsync(
-                AssortmentForecaster.Divide(batch).ToArray(), group => Forecast(group, learnt), cancellation));
-        await foreach (var groups in batches.ReadAheadAsync())
-        {
-            products += await SaveAsync(run.RunId, origin, groups, cancellation);
-        }
-
-        await estimates.SaveAsync(
-            learnt.Known.Growth, learnt.Known.Demand?.Service, learnt.Known.WholeShopFactor, cancellation);
-        await forecasts.FinishRunAsync(run.RunId, origin, cancellation);
-        await accuracy.CompareAsync(origin, cancellation);
-        if (await accuracy.FindDropAsync(run.RunId, origin, cancellation) is { } drop)
-        {
-            LogAccuracyDrop(drop.Accuracy, drop.Expected);
-        }
-
-        var elapsed = Stopwatch.GetElapsedTime(started);
-        Telemetry.RunDuration.Record(elapsed.TotalSeconds);
-        LogDone(run.RunId, products, elapsed);
-    }
-
-    // Forecasts that are evaluated later must not use any of the sales that they are evaluated against.
-    private GroupResult Forecast(ProductHistory[] group, LearntShop learnt)
-    {
-        var now = clock.GetUtcNow();
-        var served = Compute(group);
-        var recorded = group[0].SoldOnlyToday ? []
-            : served.All(one => one.UnitsToday is null) ? served
-            : Compute([.. group.Select(product => product with { Today = null })]);
-        var corrected = group.Join(
-            recorded, one => one.Sales.ProductId, one => one.ProductId, DemandForecaster.EvaluateCorrections);
-        return new GroupResult(served, recorded, [.. corrected.SelectMany(one => one)]);
-
-        ProductForecast[] Compute(ProductHistory[] products) => Array.ConvertAll(
-            forecaster.Forecast(products, learnt.Shop, learnt.Known, learnt.Origin, now),
-            forecast => forecast with { RunId = learnt.RunId });
-    }
-
-    private async Task<int> SaveAsync(long runId, DateOnly origin, GroupResult[] groups, CancellationToken cancellation)
-    {
-        ProductForecast[] served = [.. groups.SelectMany(group => group.Served)];
-        if (served.Length > 0)
-        {
-            // The records come first, because a resumed run repeats only what lies after the saved cursor.
-            var records = groups.SelectMany(group => group.Recorded).SelectMany(AccuracyRecord.FromServed);
-            await accuracy.AddAsync(origin, records, cancellation);
-            await forecasts.SaveAsync(runId, served, cancellation);
-            await corrections.RecordForecastsAsync([.. groups.SelectMany(group => group.Corrections)], cancellation);
-            Count(served);
-        }
-
-        return served.Length;
-    }
-
-    private static void Count(IEnumerable<ProductForecast> results)
-    {
-        foreach (var method in results.CountBy(forecast => forecast.Method))
-        {
-            Telemetry.Forecasts.Add(method.Value, new KeyValuePair<string, object?>("ecom.method", method.Key));
+            var run = await runs.RequestRunAsync(cancellation);
+            using var span = Telemetry.Source.StartActivity("forecast demand");
+            await span.WatchAsync(pass.RunAsync(run, cancellation));
         }
     }
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "Forecast run {Run}: {Products} products in {Elapsed}")]
-    private partial void LogDone(long run, int products, TimeSpan elapsed);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Four-week forecasts had an accuracy of {Accuracy:P0}; {Expected:P0} is usual")]
-    private partial void LogAccuracyDrop(double accuracy, double expected);
-
-    private sealed record GroupResult(ProductForecast[] Served, ProductForecast[] Recorded, Correction[] Corrections);
 }

@@ -3,6 +3,7 @@ using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Variants;
+using Ecom.Storage.Orders;
 using MassTransit;
 
 namespace Ecom.Forecasting.Refresh;
@@ -11,7 +12,7 @@ namespace Ecom.Forecasting.Refresh;
 /// Stores a product's price, stock, availability, group and parts. The highest version wins, so it is idempotent.
 /// </summary>
 internal sealed class ProductChangedConsumer(
-    StockStore stock, AssortmentStore assortment, BundleStore bundles, RunStore runs)
+    StockStore stock, AssortmentStore assortment, BundleStore bundles, RunStore runs, ArrivingHistoryStore history)
     : IConsumer<ProductChanged>
 {
     public async Task Consume(ConsumeContext<ProductChanged> context)
@@ -23,7 +24,9 @@ internal sealed class ProductChangedConsumer(
         string[] changed = [.. regrouped ?? [], .. parts];
         if (hasNewDates || (changed is not [] && await assortment.HasDemandAsync(changed, cancellation)))
         {
-            await runs.RequestFreshRunAsync(cancellation);
+            await (product.Backfill
+                ? history.RecordChangeAsync(cancellation)
+                : runs.RequestFreshRunAsync(cancellation));
         }
     }
 }

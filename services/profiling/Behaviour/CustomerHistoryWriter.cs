@@ -7,6 +7,7 @@ using Ecom.Messaging;
 using Ecom.Profiling.Events;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
+using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -106,6 +107,8 @@ internal sealed class CustomerHistoryWriter
             await batch.ExecuteNonQueryAsync(cancellation);
         }
 
+        var imported = messages.Count(message => message is OrderPlaced { Backfill: true });
+        await ArrivingHistoryStore.RecordOrdersAsync(connection, imported, cancellation);
         await transaction.CommitAsync(cancellation);
     }
 

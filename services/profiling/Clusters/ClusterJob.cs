@@ -1,10 +1,12 @@
 using Ecom.Algorithms.Clusters;
 using Ecom.Storage.Jobs;
+using Ecom.Storage.Orders;
 
 namespace Ecom.Profiling.Clusters;
 
 /// <summary>Trains the clusters every week, and when the orders or the catalogue have changed by a fifth.</summary>
-internal sealed class ClusterJob(ClusterStore store, TimeProvider clock, Leases leases, ILogger<ClusterJob> logger)
+internal sealed class ClusterJob(
+    ClusterStore store, ArrivingHistoryStore history, TimeProvider clock, Leases leases, ILogger<ClusterJob> logger)
     : LeasedJob("clusters", TimeSpan.FromSeconds(5), leases, logger)
 {
     private static readonly TimeSpan _maxAge = TimeSpan.FromDays(7);
@@ -12,11 +14,12 @@ internal sealed class ClusterJob(ClusterStore store, TimeProvider clock, Leases 
     // The totals read all profiles, so a shop with a million customers is checked only every three hours.
     private static readonly TimeSpan _pausePerCustomer = TimeSpan.FromMilliseconds(10);
 
-    public override IReadOnlyList<string> Tables => ["changed_customers", "products"];
+    public override IReadOnlyList<string> Tables => ["changed_customers", "products", "arriving_history"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        if (await store.FindTotalsAsync(cancellation) is not { } shop)
+        if (await history.ReadStateAsync(cancellation) == ImportState.Arriving
+            || await store.FindTotalsAsync(cancellation) is not { } shop)
         {
             return;
         }

@@ -1,4 +1,5 @@
 using Ecom.Storage.Audit;
+using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -46,11 +47,10 @@ internal sealed class ChangedCustomerStore(NpgsqlDataSource database)
     }
 
     /// <summary>
-    /// Returns whether an import counts as finished: nothing has arrived for a while, or part of it has waited too
-    /// long.
+    /// Returns the state of the imported changes. Their import has ended if nothing has arrived for a while, or if part
+    /// of it has waited too long.
     /// </summary>
-    /// <returns>Null if no imported changes are waiting.</returns>
-    public async Task<bool?> IsImportDoneAsync(
+    public async Task<ImportState> ReadImportStateAsync(
         TimeSpan pause, TimeSpan maxWait, CancellationToken cancellation)
     {
         const string Sql = """
@@ -59,9 +59,19 @@ internal sealed class ChangedCustomerStore(NpgsqlDataSource database)
             from changed_customers where imported_at is not null
             """;
 
-        return await database.ExecuteScalarAsync<bool?>(
+        var hasEnded = await database.ExecuteScalarAsync<bool?>(
             Sql, new { Pause = pause.TotalSeconds, LongestWait = maxWait.TotalSeconds }, cancellation);
+        return hasEnded switch
+        {
+            null => ImportState.None,
+            false => ImportState.Arriving,
+            true => ImportState.Ended,
+        };
     }
+
+    /// <summary>Returns whether any imported change is missing from the profiles.</summary>
+    public Task<bool> IsAnyImportedAsync(CancellationToken cancellation) => database.ExecuteScalarAsync<bool>(
+        "select max(imported_at) is not null from changed_customers", null, cancellation);
 
     /// <summary>Returns the number of customers and the number of profiles waiting for an update.</summary>
     public async Task<ProfileBacklog> ReadBacklogAsync(CancellationToken cancellation)

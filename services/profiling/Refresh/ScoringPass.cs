@@ -2,13 +2,15 @@ using System.Diagnostics;
 using Ecom.Algorithms.Customers;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Predictions;
+using Ecom.Profiling.Profiles;
+using Ecom.Storage.Orders;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Refresh;
 
 /// <summary>
-/// Scores all customers again when the model changes or the last run is old, so that they can be sorted and used in
-/// audiences. It works in short steps, so that events are still processed in between.
+/// Scores all customers again when the model changes, an import ends or the last run is old, so that they can be sorted
+/// and used in audiences. It works in short steps, so that events are still processed in between.
 /// </summary>
 internal sealed partial class ScoringPass(
     PredictionStore store,
@@ -19,6 +21,8 @@ internal sealed partial class ScoringPass(
     CurrentPurchases purchases,
     CurrentScoring scorings,
     AudienceClockStore audiences,
+    ArrivingHistoryStore history,
+    ChangedCustomerStore changed,
     IOptions<ProfilingOptions> options,
     TimeProvider clock,
     ILogger<ScoringPass> logger)
@@ -62,11 +66,22 @@ internal sealed partial class ScoringPass(
     {
         var last = await scored.ReadLastAsync(cancellation);
         var (version, now) = (purchases.Served?.Version, clock.GetUtcNow());
-        var interval = last?.RepeatModel?.FitError is not null && options.Value.PredictionInterval > _retryInterval
-            ? _retryInterval : options.Value.PredictionInterval;
-        if (last?.RepeatModel is not null && last.ModelVersion == version && now - last.ScoredAt < interval)
+        var import = await history.ReadStateAsync(cancellation);
+        var isDue = import switch
+        {
+            // The buyers are sampled from the profiles.
+            ImportState.Ended => !await changed.IsAnyImportedAsync(cancellation),
+            ImportState.Arriving => last?.ModelVersion != version,
+            _ => last?.ModelVersion != version || IsOld(last, now),
+        };
+        if (!isDue)
         {
             return null;
+        }
+
+        if (import == ImportState.Ended)
+        {
+            await history.ClearAsync(cancellation);
         }
 
         var started = Stopwatch.GetTimestamp();
@@ -85,6 +100,13 @@ internal sealed partial class ScoringPass(
         await scored.SaveLastAsync(scoring, cancellation);
         scorings.Update(scoring);
         return new Pass(scoring with { ModelVersion = version }, last?.ModelVersion, started);
+    }
+
+    private bool IsOld(Scoring? last, DateTimeOffset now)
+    {
+        var interval = last?.RepeatModel?.FitError is not null && options.Value.PredictionInterval > _retryInterval
+            ? _retryInterval : options.Value.PredictionInterval;
+        return last?.RepeatModel is null || now - last.ScoredAt >= interval;
     }
 
     private async Task EndAsync(Pass pass, CancellationToken cancellation)

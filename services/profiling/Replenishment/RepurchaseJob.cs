@@ -1,9 +1,11 @@
 using Ecom.Storage.Jobs;
+using Ecom.Storage.Orders;
 
 namespace Ecom.Profiling.Replenishment;
 
 /// <summary>Keeps the typical intervals between purchases up to date.</summary>
-internal sealed class RepurchaseJob(ReplenishmentStore store, Leases leases, ILogger<RepurchaseJob> logger)
+internal sealed class RepurchaseJob(
+    ReplenishmentStore store, ArrivingHistoryStore history, Leases leases, ILogger<RepurchaseJob> logger)
     : LeasedJob("repurchase-intervals", TimeSpan.FromSeconds(2), leases, logger)
 {
     // A small shop is read every few seconds, and one with a million customers every three hours.
@@ -11,10 +13,15 @@ internal sealed class RepurchaseJob(ReplenishmentStore store, Leases leases, ILo
 
     private (long Rows, long, long, long) _totals;
 
-    public override IReadOnlyList<string> Tables => ["changed_customers", "products"];
+    public override IReadOnlyList<string> Tables => ["changed_customers", "products", "arriving_history"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
+        if (await history.ReadStateAsync(cancellation) == ImportState.Arriving)
+        {
+            return;
+        }
+
         var totals = await store.ReadTotalsAsync(cancellation);
         if (totals != _totals)
         {

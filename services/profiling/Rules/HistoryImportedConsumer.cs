@@ -1,10 +1,16 @@
 using Ecom.Contracts.Models;
+using Ecom.Storage.Orders;
 using MassTransit;
 
 namespace Ecom.Profiling.Rules;
 
-/// <summary>Requests association rules from the complete history. A duplicate only causes another run.</summary>
-internal sealed class HistoryImportedConsumer(RuleStore rules) : IConsumer<HistoryImported>
+/// <summary>Requests rules and predictions from the complete history. A duplicate only causes another run.</summary>
+internal sealed class HistoryImportedConsumer(RuleStore rules, ArrivingHistoryStore history)
+    : IConsumer<HistoryImported>
 {
-    public Task Consume(ConsumeContext<HistoryImported> context) => rules.RequestRunAsync(context.CancellationToken);
+    public async Task Consume(ConsumeContext<HistoryImported> context)
+    {
+        await rules.RequestRunAsync(context.CancellationToken);
+        await history.EndAsync(context.CancellationToken);
+    }
 }

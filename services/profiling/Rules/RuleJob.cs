@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Ecom.Hosting.Telemetry;
 using Ecom.Storage.Jobs;
+using Ecom.Storage.Orders;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Rules;
@@ -11,6 +12,7 @@ namespace Ecom.Profiling.Rules;
 internal sealed partial class RuleJob(
     RuleStore store,
     RuleMiner miner,
+    ArrivingHistoryStore history,
     IOptions<ProfilingOptions> options,
     TimeProvider clock,
     Leases leases,
@@ -61,6 +63,7 @@ internal sealed partial class RuleJob(
         {
             [{ State: "queued" } queued] => queued,
             [{ FinishedAt: { } at }] when clock.GetUtcNow() - at < options.Value.RuleInterval => null,
+            _ when await history.ReadStateAsync(cancellation) == ImportState.Arriving => null,
             _ => await store.RequestRunAsync(cancellation),
         };
     }

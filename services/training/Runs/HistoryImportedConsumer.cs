@@ -6,7 +6,7 @@ using MassTransit;
 
 namespace Ecom.Training.Runs;
 
-/// <summary>Trains the models that have data but no champion. The inbox makes it idempotent.</summary>
+/// <summary>Trains the first models for which the history has data. The inbox makes it idempotent.</summary>
 internal sealed class HistoryImportedConsumer(RunStore runs) : IConsumer<HistoryImported>
 {
     // With little data, the blend and the trees may lose to their baselines, so those are trained too.

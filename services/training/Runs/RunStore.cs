@@ -94,11 +94,16 @@ internal sealed class RunStore(NpgsqlDataSource database, AutomaticAuditWriter a
         }
     }
 
-    /// <summary>Queues the runs whose model has no champion and whose trainer is not already waiting.</summary>
+    /// <summary>
+    /// Queues the runs whose trainer is not already waiting, if their model has no champion or only the first one from
+    /// live events, which has seen part of the history at most.
+    /// </summary>
     public async Task QueueFirstAsync(InboxEntry entry, IEnumerable<NewRun> runs, CancellationToken cancellation)
     {
         const string IsNeeded = """
-            select not exists (select from aliases where model = @Model and alias = 'champion')
+            select not exists (
+                    select from aliases a join versions using (model, version) join runs using (run_id)
+                    where a.model = @Model and alias = 'champion' and requested_by is distinct from 'first-model')
                 and not exists (select from runs where trainer = @Trainer and state = 'queued')
             """;
 

@@ -1,9 +1,14 @@
 using System.Net;
 using System.Text.Json;
 using Ecom.Client;
+using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
+using Ecom.Profiling.Predictions;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
@@ -53,6 +58,48 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
         }
 
         Task<CustomerLifetime> OutlookAsync(string customer) => new CustomerClient(client).GetLifetimeAsync(customer);
+    }
+
+    [Fact]
+    public async Task A_fit_of_the_oldest_imported_orders_is_replaced_when_the_import_ends()
+    {
+        var isOld = CreateOrders(from: 0, count: 260)
+            .Where((_, at) => at % 3 == 0)
+            .Select(order => order with { Backfill = true })
+            .ToLookup(order => order.PlacedAt < _clock.GetUtcNow().AddDays(-180));
+        await ImportAsync(isOld[true]);
+        await EndImportAsync();
+        var half = await new CustomerClient(Service.CreateClient("read")).GetLifetimeAsync("c12");
+
+        // With its last arrival in the future, the import cannot end because the machine is slow.
+        await Service.Services.GetRequiredService<NpgsqlDataSource>().ExecuteAsync(
+            "insert into arriving_history (began_at, last_at, orders) values (now(), now() + interval '1 day', 0)",
+            null,
+            default);
+        var fittedAt = await ReadFitTimeAsync();
+        await ImportAsync(isOld[false]);
+        Assert.Equal(fittedAt, await ReadFitTimeAsync());
+        await EndImportAsync();
+
+        // Customer 12 still orders, but seemed to have left.
+        var whole = await new CustomerClient(Service.CreateClient("read")).GetLifetimeAsync("c12");
+        Assert.True(await ReadFitTimeAsync() > fittedAt);
+        Assert.True(whole.ExpectedOrders > half.ExpectedOrders, $"{half} {whole}");
+
+        async Task ImportAsync(IEnumerable<OrderPlaced> orders)
+        {
+            await Task.WhenAll(orders.Select(PublishAsync));
+            await SettleAsync();
+        }
+
+        async Task EndImportAsync()
+        {
+            await PublishAsync(new HistoryImported { EventId = Guid.NewGuid(), ImportedAt = Now, Kinds = [] });
+            await SettleAsync();
+        }
+
+        async Task<DateTimeOffset> ReadFitTimeAsync() =>
+            (await Service.Services.GetRequiredService<ScoredCustomerStore>().ReadLastAsync(default))!.ScoredAt;
     }
 
     // Customers with an odd number stop after a few orders, and the others continue.

@@ -62,7 +62,7 @@ public sealed class ProfilingPlanTests(Backends backends)
         }
 
         await AssertCheapAsync<ChangedCustomerStore>(
-            changed => changed.IsImportDoneAsync(TimeSpan.Zero, TimeSpan.Zero, default));
+            changed => changed.ReadImportStateAsync(TimeSpan.Zero, TimeSpan.Zero, default));
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Ecom.Contracts.Models;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Ecom.Training;
@@ -48,6 +49,26 @@ public sealed class FirstModelTests(Backends backends) : IClassFixture<Backends>
             var runs = (await training.GetAsync("/v1/runs")).GetProperty("runs");
             return [.. runs.EnumerateArray().Select(run => run.GetProperty("runId").GetGuid())];
         }
+    }
+
+    [Theory]
+    [InlineData("first-model", 3)]
+    [InlineData("a person", 1)]
+    public async Task An_import_trains_again_only_if_the_champion_is_the_first_from_live_events(string origin, int runs)
+    {
+        await using var training = await TrainingFixture.StartAsync(backends);
+        await training.TrainAsync("popularity");
+        await training.ExecuteAsync($"update runs set requested_by = '{origin}'");
+
+        await training.PublishAsync(new HistoryImported
+        {
+            EventId = Guid.NewGuid(),
+            ImportedAt = DateTimeOffset.UnixEpoch,
+            Kinds = ["ProductViewed"],
+        });
+        await training.ConsumedAsync();
+
+        Assert.Equal(runs, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength());
     }
 
     [Fact]
