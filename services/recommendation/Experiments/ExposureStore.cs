@@ -63,7 +63,7 @@ internal sealed class ExposureStore(NpgsqlDataSource database, ErasedIds erased)
         var erasedIds = await erased.FindAsync(
             connection, within.SelectMany(response => response.Visitors), cancellation);
         var groups = within
-            .Where(response => !response.Visitors.Any(erasedIds.Contains))
+            .Where(response => erasedIds.IsEmpty || !response.Visitors.Any(erasedIds.Contains))
             .SelectMany(GetExposures, (response, one) => (one.Experiment, one.Unit, one.Arm, response.Id.ServedAt))
             .GroupBy(one => (one.Experiment, one.Unit))
             .Select(group => (group.Key, Count: group.LongCount(), First: group.MinBy(one => one.ServedAt)))

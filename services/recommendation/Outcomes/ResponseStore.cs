@@ -132,11 +132,24 @@ internal sealed class ResponseStore(
             _recordedDay = day;
         }
 
-        return [.. responses
-            .Where(response => DateOnly.FromDateTime(response.Id.ServedAt.UtcDateTime) == _recordedDay)
-            .GroupBy(response => response.Id.Slice, response => response.Message.ProductIds)
-            .SelectMany(slice => slice.SelectMany(ids => ids).Distinct(), (slice, product) => (slice.Key, product))
-            .Where(one => !_recorded.Contains(one))];
+        var shown = new List<(Slice, string)>();
+        var today = responses.Where(one => DateOnly.FromDateTime(one.Id.ServedAt.UtcDateTime) == _recordedDay);
+        foreach (var slice in today.GroupBy(one => one.Id.Slice, one => one.Message.ProductIds))
+        {
+            // Responses share the catalogue's strings, so most repeats are found without reading them.
+            var products = new HashSet<string>(ReferenceEqualityComparer.Instance);
+            foreach (var ids in slice)
+            {
+                for (var at = 0; at < ids.Count; at++)
+                {
+                    products.Add(ids[at]);
+                }
+            }
+
+            shown.AddRange(products.Select(id => (slice.Key, id)).Where(one => !_recorded.Contains(one)));
+        }
+
+        return [.. shown];
     }
 
     private async Task RecordShownAsync(

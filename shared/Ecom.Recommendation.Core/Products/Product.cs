@@ -13,6 +13,7 @@ internal sealed class Product(string id, int number)
     private volatile Product? _group;
     private volatile ulong[] _memberHashes = [];
     private volatile bool _isPopular;
+    private volatile bool _representsGroup;
     private volatile int _rank = int.MaxValue;
 
     public string Id { get; } = id;
@@ -41,12 +42,15 @@ internal sealed class Product(string id, int number)
     /// <summary>The members that can represent the group, by ID. The array is replaced whenever one changes.</summary>
     public Product[] Variants { get; private set; } = [];
 
+    /// <summary>The variants that are listed and in stock, regardless of their availability dates.</summary>
+    public Product[] ShowableVariants { get; private set; } = [];
+
     /// <summary>The hashes of a parent's members, or else only the product's own.</summary>
     public ReadOnlySpan<ulong> MemberHashes =>
         _memberHashes is { Length: > 0 } hashes ? hashes : new ReadOnlySpan<ulong>(in _hash);
 
     /// <summary>Whether the ID names one variant rather than a whole group.</summary>
-    public bool IsVariant => Group != this && Array.IndexOf(Group.Variants, this) >= 0;
+    public bool IsVariant => _representsGroup && Group != this;
 
     /// <summary>The <see cref="TermBits"/> of all members that this group has had.</summary>
     public UInt128 Terms { get; set; }
@@ -121,7 +125,13 @@ internal sealed class Product(string id, int number)
     public void SetMembers(Product[] members, Product[] variants)
     {
         _memberHashes = members.Length == 0 ? [] : Array.ConvertAll(members, member => member.Hash);
+        ShowableVariants = Array.FindAll(variants, variant => variant.Facts.CanBeShown);
         (Members, Variants) = (members, variants);
+        var representatives = variants.ToHashSet();
+        foreach (var member in members)
+        {
+            member._representsGroup = representatives.Contains(member);
+        }
     }
 }
 

@@ -137,7 +137,10 @@ internal sealed class Candidates
 
         Mark(product.Group, Count);
         ref var item = ref _items[Count++];
-        item = new Candidate { Product = product, Facts = facts, IsPopular = product.IsPopular };
+
+        // Filled in place, because copying a struct with references calls into the garbage collector.
+        item = default;
+        (item.Product, item.Facts, item.IsPopular) = (product, facts, product.IsPopular);
         return ref item;
     }
 

@@ -20,8 +20,7 @@ internal readonly struct VariantChoice(RuleSet rules, bool isKnown, DateTimeOffs
     public (Product Product, ProductFacts Facts)? FindAny(Product offered)
     {
         var (group, own) = (offered.Group, offered.Facts);
-        var variants = group.Variants;
-        if (variants.Length == 0)
+        if (group.Variants.Length == 0)
         {
             return Fits(own) ? (offered, own) : null;
         }
@@ -34,7 +33,7 @@ internal readonly struct VariantChoice(RuleSet rules, bool isKnown, DateTimeOffs
 
         (Product, ProductFacts)? best = null;
         var max = double.NegativeInfinity;
-        foreach (var variant in variants)
+        foreach (var variant in group.ShowableVariants)
         {
             var facts = variant.Facts;
             if (!Fits(facts) || variant.Group != group)
@@ -74,7 +73,7 @@ internal readonly struct VariantChoice(RuleSet rules, bool isKnown, DateTimeOffs
             : rules.GetPreference(candidate.Product, candidate.Facts, isKnown, now);
         var replaced = candidate.Offered is { IsVariant: true } offered ? offered.Facts : null;
         var max = (-1f, 0, 0f);
-        foreach (var variant in group.Variants)
+        foreach (var variant in group.ShowableVariants)
         {
             var facts = variant.Facts;
             if (!Fits(facts) || variant.Group != group
