@@ -26,7 +26,8 @@ public sealed class ImportTests : IAsyncLifetime
         using var early = await _shop.Service.CreateClient("ops").PostAsync("/v1/forecast-runs", null);
         await PreventPausesAsync();
         await ImportAsync(from: 60, days: 60);
-        await _shop.PublishAsync(_shop.Product("tea", 5) with { AvailableFrom = LastDay.AddYears(-1), Backfill = true });
+        var product = _shop.Product("tea", 5) with { AvailableFrom = LastDay.AddYears(-1), Backfill = true };
+        await _shop.PublishAsync(product);
         await ImportAsync(from: 0, days: 60);
         Assert.Equal(0, await _shop.CountAsync("forecasts"));
 
