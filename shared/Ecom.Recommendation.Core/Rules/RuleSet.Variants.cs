@@ -16,42 +16,32 @@ internal sealed partial class RuleSet
 
     private volatile Compared?[] _compared = [];
 
-    /// <summary>Returns whether the same rules match all variants. It is cached until one of them changes.</summary>
-    public bool TreatsAlike(Product group)
+    /// <summary>
+    /// Returns the rules that match each variant of a group, or null if they are the same for all. It is cached until
+    /// the array of variants is replaced.
+    /// </summary>
+    public ulong[]? GetVariantMatches(Product group, Product[] variants)
     {
-        if (_root != this)
-        {
-            return _root.TreatsAlike(group);
-        }
-
-        var (all, variants) = (_compared, group.Variants);
         if (_rules.Length == 0 || variants.Length < 2)
         {
-            return true;
+            return null;
         }
 
-        if (group.Number < all.Length && all[group.Number] is { } known && known.Variants == variants)
-        {
-            return known.AreAlike;
-        }
-
-        // A concurrent request may lose an entry here, which is then computed again.
-        if (group.Number >= all.Length)
-        {
-            Array.Resize(ref all, group.Number + 1_024);
-            _compared = all;
-        }
-
-        var areAlike = variants.DistinctBy(one => GetMatches(new RuleCandidate(one.Id, one.Facts.Master))).Count() == 1;
-        all[group.Number] = new Compared(variants, areAlike);
-        return areAlike;
+        var all = _root._compared;
+        return group.Number < all.Length && all[group.Number] is { } known && known.Variants == variants
+            ? known.Matches
+            : _root.Compare(group, variants);
     }
 
     /// <summary>Returns how much the rules favour a product. It is 1 if none applies.</summary>
-    public double GetPreference(Product product, ProductFacts facts, bool isKnown, DateTimeOffset now)
+    public double GetPreference(Product product, ProductFacts facts, bool isKnown, DateTimeOffset now) =>
+        GetPreference(GetMatches(product, facts), isKnown, now);
+
+    /// <summary>Returns how much the given rules favour a product that they match.</summary>
+    public double GetPreference(ulong matches, bool isKnown, DateTimeOffset now)
     {
         var (factor, pin) = (1.0, 0.0);
-        for (var left = GetMatches(product, facts); left != 0; left &= left - 1)
+        for (var left = matches; left != 0; left &= left - 1)
         {
             var number = BitOperations.TrailingZeroCount(left);
             switch (Applies(number, isKnown, now) ? _rules[number].Plan : null)
@@ -70,5 +60,21 @@ internal sealed partial class RuleSet
         return Math.Max(pin, Math.Min(factor, Pinned / 2));
     }
 
-    private sealed record Compared(Product[] Variants, bool AreAlike);
+    private ulong[]? Compare(Product group, Product[] variants)
+    {
+        // A concurrent request may lose an entry here, which is then computed again.
+        var all = _compared;
+        if (group.Number >= all.Length)
+        {
+            Array.Resize(ref all, group.Number + 1_024);
+            _compared = all;
+        }
+
+        var matches = Array.ConvertAll(variants, one => GetMatches(new RuleCandidate(one.Id, one.Facts.Master)));
+        var compared = new Compared(variants, matches.ContainsAnyExcept(matches[0]) ? matches : null);
+        all[group.Number] = compared;
+        return compared.Matches;
+    }
+
+    private sealed record Compared(Product[] Variants, ulong[]? Matches);
 }

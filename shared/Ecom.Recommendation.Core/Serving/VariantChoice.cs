@@ -19,42 +19,38 @@ internal readonly struct VariantChoice(RuleSet rules, bool isKnown, DateTimeOffs
     /// </summary>
     public (Product Product, ProductFacts Facts)? FindAny(Product offered)
     {
-        var (group, own) = (offered.Group, offered.Facts);
-        if (group.Variants.Length == 0)
+        var group = offered.Group;
+        var variants = group.ShowableVariants;
+        var matches = rules.GetVariantMatches(group, variants);
+        if (group.Variants.Length == 0 || (matches is null && offered.IsVariant))
         {
-            return Fits(own) ? (offered, own) : null;
-        }
-
-        var areAlike = rules.TreatsAlike(group);
-        if (areAlike && offered.IsVariant && Fits(own))
-        {
-            return (offered, own);
+            var own = offered.Facts;
+            if (Fits(own))
+            {
+                return (offered, own);
+            }
         }
 
         (Product, ProductFacts)? best = null;
-        var max = double.NegativeInfinity;
-        foreach (var variant in group.ShowableVariants)
+        var (max, bestMatches) = (double.NegativeInfinity, 0ul);
+        for (var at = 0; at < variants.Length && (best is null || matches is not null); at++)
         {
-            var facts = variant.Facts;
-            if (!Fits(facts) || variant.Group != group)
+            var (variant, matched) = (variants[at], matches?[at] ?? 0);
+            var isOffered = variant == offered && offered != group;
+            if (best is not null && matched == bestMatches && !isOffered)
             {
                 continue;
             }
 
-            if (areAlike)
-            {
-                return (variant, facts);
-            }
-
-            var preference = rules.GetPreference(variant, facts, isKnown, now);
-            if (variant == offered && offered != group && preference is > RuleSet.Excluded and < RuleSet.Pinned)
+            var preference = rules.GetPreference(matched, isKnown, now);
+            if (isOffered && preference is > RuleSet.Excluded and < RuleSet.Pinned)
             {
                 preference = RuleSet.Pinned - 1;
             }
 
-            if (preference > max)
+            if (preference > max && variant.Facts is var facts && Fits(facts) && variant.Group == group)
             {
-                (best, max) = ((variant, facts), preference);
+                (best, max, bestMatches) = ((variant, facts), preference, matched);
             }
         }
 
@@ -68,16 +64,17 @@ internal readonly struct VariantChoice(RuleSet rules, bool isKnown, DateTimeOffs
     public void Improve(ref Candidate candidate, PreferredOptions preferred, VisitorActivity activity)
     {
         var group = candidate.Product.Group;
-        double? preference = rules.TreatsAlike(group)
-            ? null
-            : rules.GetPreference(candidate.Product, candidate.Facts, isKnown, now);
+        var variants = group.ShowableVariants;
+        var matches = rules.GetVariantMatches(group, variants);
+        var own = matches is null ? 0 : rules.GetMatches(candidate.Product, candidate.Facts);
+        var preference = rules.GetPreference(own, isKnown, now);
         var replaced = candidate.Offered is { IsVariant: true } offered ? offered.Facts : null;
         var max = (-1f, 0, 0f);
-        foreach (var variant in group.ShowableVariants)
+        for (var at = 0; at < variants.Length; at++)
         {
-            var facts = variant.Facts;
-            if (!Fits(facts) || variant.Group != group
-                || (preference is not null && preference != rules.GetPreference(variant, facts, isKnown, now)))
+            var (variant, facts) = (variants[at], variants[at].Facts);
+            if ((matches?[at] is { } other && other != own && rules.GetPreference(other, isKnown, now) != preference)
+                || !Fits(facts) || variant.Group != group)
             {
                 continue;
             }
