@@ -1,4 +1,3 @@
-using Ecom.Hosting.Http;
 using Ecom.Profiling;
 using Ecom.Storage.Postgres;
 
@@ -7,5 +6,4 @@ builder.AddProfiling();
 
 var app = builder.Build();
 app.MapProfiling();
-app.WarmUpAtStart("/v1/customers/warm-up/profile");
 return await app.RunOrMigrateAsync(args);

@@ -1,6 +1,5 @@
 using Ecom.Hosting.Http;
 using Ecom.Recommendation;
-using Ecom.Recommendation.Serving;
 using Ecom.Storage.Postgres;
 
 var builder = WebApplication.CreateBuilder(args);
@@ -8,5 +7,5 @@ builder.AddRecommendation();
 
 var app = builder.Build();
 app.MapRecommendation();
-app.WarmUpAtStart("/v1/recommendations?preview=true", RecommendationWarmUp.RunAsync);
+app.WarmUpAtStart("/v1/recommendations?preview=true");
 return await app.RunOrMigrateAsync(args);

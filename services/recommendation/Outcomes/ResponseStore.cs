@@ -39,15 +39,6 @@ internal sealed class ResponseStore(
         _recorded.UnionWith(shown);
     }
 
-    /// <summary>Writes a batch and rolls it back, to warm up the code.</summary>
-    public async Task WarmUpAsync(IReadOnlyList<ServedResponse> responses, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction = await connection.BeginTransactionAsync(cancellation);
-        await WriteAsync(connection, Guid.CreateVersion7(), responses, cancellation);
-        await transaction.RollbackAsync(cancellation);
-    }
-
     /// <summary>Splits responses into messages of the maximum size.</summary>
     internal static IEnumerable<RecommendationsServed> ToMessages(IEnumerable<ServedResponse> responses) => responses
         .Select(response => response.Message)

@@ -35,12 +35,6 @@ internal sealed class VisitorStore
     public Task RecordAsync(VisitorUpdate update, CancellationToken cancellation) =>
         _groups.WriteAsync(update, cancellation);
 
-    /// <summary>
-    /// Returns the last visitor in key order, which is a customer if there is one, or null if there are no visitors.
-    /// </summary>
-    public Task<string?> FindLastAsync(CancellationToken cancellation) =>
-        _database.ExecuteScalarAsync<string?>("select max(visitor) from visitor_products", null, cancellation);
-
     /// <summary>Hides or unhides a product for a visitor. The newest request wins.</summary>
     public async Task HideAsync(
         string visitor, string productId, bool hidden, DateTimeOffset at, CancellationToken cancellation)

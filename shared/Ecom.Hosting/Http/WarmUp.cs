@@ -14,6 +14,7 @@ namespace Ecom.Hosting.Http;
 /// Warms up a service by sending it its first request. That request compiles the code it runs and builds the routing
 /// table, which delays all requests that arrive in the meantime.
 /// </summary>
+/// <remarks>It is for the services that shoppers wait for, whose first request takes 0.2 to 0.4 s of CPU.</remarks>
 public static partial class WarmUp
 {
     private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(10);

@@ -20,7 +20,7 @@ internal static class ServiceKeys
 
     private static readonly string[] _common = ["GET /v1/shared-settings/*", "GET /v1/shop"];
 
-    // Three services also call one of their own routes, to warm up.
+    // Recommendation also calls one of its own routes, to warm up.
     private static readonly Dictionary<string, string[]> _requests = new()
     {
         ["ingestion"] =
@@ -29,14 +29,14 @@ internal static class ServiceKeys
             "POST /v1/buyers/search", "POST /v1/privacy/erased-payments", "POST /v1/inbox/missing",
             "POST /v1/held-orders/search",
         ],
-        ["feature-store"] = [EventLog, "GET /v1/features/customer/*"],
+        ["feature-store"] = [EventLog],
         ["training"] = [Catalogue, "GET /v1/history/*", "GET /v1/models", "GET /v1/placements"],
         ["recommendation"] = [Catalogue, ModelFiles, "POST /v1/recipients", "GET /v1/recommendations"],
         ["forecasting"] = [EventLog],
         ["profiling"] =
         [
             EventLog, Catalogue, ModelFiles, "POST /v1/contacts/*", "GET /v1/recommendations",
-            "POST /v1/recommendations/export", "GET /v1/customers/warm-up/profile",
+            "POST /v1/recommendations/export",
         ],
         ["fraud"] = [EventLog, ModelFiles, "GET /v1/summary", "GET /v1/models/fraud/challenger"],
         ["console"] = [],

@@ -1,7 +1,6 @@
 using System.Net.Http.Json;
 using Dapper;
 using Ecom.Hosting.Jobs;
-using Ecom.Recommendation.Serving;
 using Ecom.Storage.Jobs;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -80,28 +79,6 @@ public sealed class RestartTests
         var counted = await Eventually.ReadAsync(
             () => connection.QueryAsync<string>("select placement from answer_hours"), rows => rows.Any());
         Assert.Equal(["trending"], counted);
-    }
-
-    [Fact]
-    public async Task The_warm_up_leaves_no_data()
-    {
-        const string Kept = """
-            select (select count(*) from answer_hours) + (select count(*) from shown_products)
-                + (select count(*) from answer_samples) + (select count(*) from exposures)
-            """;
-        await using var host = await StartAsync();
-        await using var connection = await host.ConnectAsync();
-        await host.PublishAsync(Product("tea"));
-        await host.PublishAsync(Order("ann", null, DateTimeOffset.UtcNow, ("tea", 3)));
-        await host.ConsumedAsync();
-
-        // A stopping replica publishes its buffered responses.
-        await using (var replica = await host.StartReplicaAsync())
-        {
-            await RecommendationWarmUp.RunAsync(replica.Services, default);
-        }
-
-        Assert.Equal(0, await connection.ExecuteScalarAsync<long>(Kept));
     }
 
     private static async Task<Recommended> QueryNewReplicaAsync(RecommendationHost host, string query)
