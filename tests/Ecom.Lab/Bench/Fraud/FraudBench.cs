@@ -6,7 +6,6 @@ using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Lab.Bench.Faults;
-using Npgsql;
 
 namespace Ecom.Lab.Bench.Fraud;
 
