@@ -1,7 +1,6 @@
 using Ecom.Cli.Services;
 using Ecom.Hosting;
 using Ecom.Storage.Redis;
-using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using StackExchange.Redis;
 using Xunit;
