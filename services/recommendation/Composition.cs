@@ -172,7 +172,7 @@ internal static class Composition
         builder.Services.AddHostedService<OutcomeJob>();
         builder.Services.AddHostedService<PopularJob>();
         builder.Services.AddHostedService<SegmentJob>();
-        builder.Services.AddHostedService<CoPurchaseJob>();
+        builder.Services.AddHosted<CoPurchaseJob>();
         builder.Services.AddSingleton<ListRepair>();
         builder.Services.AddHostedService<RefreshJob>();
         builder.Services.AddSingleton<RolloutStore>().AddSingleton<RolloutSettingsStore>();

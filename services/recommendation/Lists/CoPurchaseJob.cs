@@ -21,6 +21,9 @@ internal sealed class CoPurchaseJob(
     // The first run always counts, because the groups or the settings may have changed.
     private (int, int)? _countedCatalogue;
 
+    /// <summary>Counts now, so that counts from part of an import are not served until the next interval.</summary>
+    public void Notify() => Wake();
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var (newest, counted) = await baskets.ReadNewestAsync(cancellation);

@@ -1,3 +1,4 @@
+using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Visitors;
 using Ecom.Storage.Jobs;
 using Microsoft.Extensions.Options;
@@ -12,6 +13,7 @@ internal sealed class ImportJob(
     ImportedVisitorStore imported,
     BrowserLinkStore links,
     ListUpdater updater,
+    CoPurchaseJob together,
     IOptions<RecommendationOptions> options,
     Leases leases,
     ILogger<ImportJob> logger)
@@ -27,12 +29,19 @@ internal sealed class ImportJob(
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         await imported.TakeAsync(options.Value.ImportPause, _maxWait);
+        var hasImported = false;
         while (await imported.ReadTakenAsync(BatchSize) is { Count: > 0 } visitors)
         {
             var customers = await links.MergeAsync(
                 visitors.Select(visitor => (visitor, DateTimeOffset.MinValue)), cancellation);
             await updater.BuildAsync([.. visitors.Union(customers)], cancellation);
             await imported.RemoveTakenAsync(visitors);
+            hasImported = true;
+        }
+
+        if (hasImported)
+        {
+            together.Notify();
         }
     }
 }

@@ -47,6 +47,24 @@ public sealed class ImportTests
     }
 
     [Fact]
+    public async Task What_is_bought_together_is_counted_when_an_import_ends()
+    {
+        await using var host = await RecommendationHost.StartAsync(
+            null, ("Recommendation:TogetherInterval", "01:00:00"));
+        await host.SendCatalogueAsync(Product("a"), Product("b"), Product("c"));
+        var at = DateTimeOffset.UtcNow;
+        foreach (var buyer in "uvw")
+        {
+            await host.PublishAsync(Order($"{buyer}", null, at, ("a", 1), ("b", 1)) with { Backfill = true });
+            await host.PublishAsync(Order($"other-{buyer}", null, at, ("c", 1)) with { Backfill = true });
+        }
+
+        await Eventually.ReadAsync(
+            () => host.QueryAsync("placement=also-bought&productId=a"),
+            response => response.Items is [{ Source: "bought-together" }, ..]);
+    }
+
+    [Fact]
     public async Task During_an_import_only_lists_of_live_visitors_are_built()
     {
         await using var host = await StartAsync("00:05:00");
