@@ -77,6 +77,7 @@ internal static class Composition
         builder.Services.AddSingleton<FixedMethodStore>();
         builder.Services.AddSingleton<DemandForecaster>();
         builder.Services.AddSingleton<AssortmentForecaster>().AddSingleton<AssortmentStore>();
+        builder.Services.AddSingleton<ProductWriter>();
         builder.Services.AddSingleton<BundleStore>().AddSingleton<LaunchStore>().AddSingleton<GroupReader>();
         builder.Services.AddSingleton<DemandReader>();
         builder.Services.AddSingleton<ShopModel>();

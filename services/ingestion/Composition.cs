@@ -1,3 +1,4 @@
+using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
@@ -47,8 +48,14 @@ internal static class Composition
         builder.AddDataClasses();
         builder.Services.AddSingleton<ShopStore>().AddSingleton<TimeZoneReader>().AddHosted<ShopPublisher>();
         builder.AddMessaging(typeof(Composition).Assembly);
-        builder.Services.Configure<MessagingOptions>(
-            options => options.Bundled = [typeof(OrderPlaced), typeof(PaymentAttempted), typeof(CustomerIdentified)]);
+        builder.Services.AddOptions<MessagingOptions>().Configure<IOptions<IngestionOptions>>((messaging, ingestion) =>
+        {
+            messaging.Bundled =
+                [typeof(OrderPlaced), typeof(PaymentAttempted), typeof(CustomerIdentified), typeof(ProductChanged)];
+
+            // Imports pause at half of the limit. Other senders do not, and must not fill the outbox.
+            messaging.MaxHeldMessages = ingestion.Value.MaxBacklog * 3L / 4;
+        });
         builder.Services.AddOptions<IngestionOptions>()
             .BindConfiguration(IngestionOptions.Section).ValidateDataAnnotations()
             .Validate(

@@ -67,7 +67,7 @@ public static class MessagingExtensions
         }
 
         builder.Services.AddSingleton(services => GetQueues(types, services.GetRequiredService<ServiceIdentity>()));
-        builder.Services.AddSingleton<SubscriberGate>();
+        builder.Services.AddSingleton<SubscriberGate>().AddSingleton<BulkPacer>();
         builder.Services.AddSingleton<FailureQueues>();
         builder.Services.AddSingleton<FailedMessages>();
         builder.Services.AddSingleton<LateFailures>();

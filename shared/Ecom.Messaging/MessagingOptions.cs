@@ -59,6 +59,11 @@ public sealed class MessagingOptions
     /// </summary>
     public IReadOnlyCollection<Type> Bundled { get; set; } = [];
 
+    /// <summary>
+    /// The size of the outbox from which bulk messages are no longer held back. Set in code; unlimited by default.
+    /// </summary>
+    public long MaxHeldMessages { get; set; } = long.MaxValue;
+
     // Configuration binding appends to a list's default instead of replacing it, so the settings default to null.
     internal IReadOnlyList<TimeSpan> Retries => RetryDelays ??
         [TimeSpan.FromMilliseconds(100), TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(2)];

@@ -1,4 +1,5 @@
 using System.Data;
+using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Threading.Channels;
@@ -12,6 +13,12 @@ namespace Ecom.Messaging;
 /// <summary>Stores messages in the table <c>outbox</c>, one row per bus message, until they are published.</summary>
 public sealed class Outbox(NpgsqlDataSource database)
 {
+    /// <summary>
+    /// Added to the positions of bulk messages. The primary key then sorts them after all live ones, also for the relay
+    /// of an earlier release.
+    /// </summary>
+    internal const string BulkOffset = "1000000000000000000";
+
     // MassTransit's own options indent, which would make a third of every message white space.
     private static readonly JsonSerializerOptions _json =
         new(SystemTextJsonMessageSerializer.Options) { WriteIndented = false };
@@ -21,6 +28,8 @@ public sealed class Outbox(NpgsqlDataSource database)
 
     private readonly Channel<bool> _signal = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+
+    private long _bulkRelayedAt;
 
     /// <summary>
     /// Adds messages in the connection's open transaction, skipping ids that are already in the outbox. They are
@@ -47,9 +56,11 @@ public sealed class Outbox(NpgsqlDataSource database)
     /// <param name="messages">The messages, at least one.</param>
     public static void Add(NpgsqlBatch batch, IReadOnlyCollection<OutboxMessage> messages)
     {
-        const string Sql = """
-            insert into outbox (message_id, message_type, body, trace_parent)
-            select * from unnest($1, $2, $3, $4)
+        const string Sql = $"""
+            insert into outbox (position, message_id, message_type, body, trace_parent) overriding system value
+            select nextval('outbox_position_seq') + case when is_bulk then {BulkOffset} else 0 end,
+                id, type, body, trace
+            from unnest($1, $2, $3, $4, $5) as sent (id, type, body, trace, is_bulk)
             on conflict (message_id) do nothing
             """;
 
@@ -63,7 +74,8 @@ public sealed class Outbox(NpgsqlDataSource database)
                 Value = messages.Select(m => m.Json).ToArray(),
                 NpgsqlDbType = NpgsqlDbType.Array | NpgsqlDbType.Text,
             },
-            new NpgsqlParameter<string?[]> { TypedValue = [.. messages.Select(m => m.TraceParent)] });
+            new NpgsqlParameter<string?[]> { TypedValue = [.. messages.Select(m => m.TraceParent)] },
+            new NpgsqlParameter<bool[]> { TypedValue = [.. messages.Select(m => m.IsBulk)] });
     }
 
     /// <summary>Triggers this process's relay to poll for rows now.</summary>
@@ -73,15 +85,27 @@ public sealed class Outbox(NpgsqlDataSource database)
     internal async Task WaitForRowsAsync(CancellationToken cancellation) =>
         await _signal.Reader.ReadAsync(cancellation);
 
+    /// <summary>Notes that the relay has published bulk messages, or is holding them back on purpose.</summary>
+    internal void NoteBulkRelayed() => Volatile.Write(ref _bulkRelayedAt, Stopwatch.GetTimestamp());
+
     /// <summary>Returns the number of pending rows and the age of the oldest.</summary>
     public async Task<OutboxBacklog> ReadBacklogAsync(CancellationToken cancellation)
     {
-        const string Sql = """
-            select count(*) as rows, coalesce(extract(epoch from now() - min(created_at)), 0)::float8 as oldest_seconds
+        const string Sql = $"""
+            select count(*), coalesce(extract(epoch from now() - min(created_at)), 0)::float8,
+                coalesce(extract(epoch from now() - min(created_at) filter (where position < {BulkOffset})), 0)::float8
             from outbox
             """;
 
-        return await database.QuerySingleAsync<OutboxBacklog>(Sql, null, cancellation);
+        var (rows, oldest, oldestLive) =
+            await database.QuerySingleAsync<(long, double, double)>(Sql, null, cancellation);
+        var sinceBulk = Stopwatch.GetElapsedTime(Volatile.Read(ref _bulkRelayedAt)).TotalSeconds;
+        return new OutboxBacklog
+        {
+            Rows = rows,
+            OldestSeconds = oldest,
+            OverdueSeconds = Math.Max(oldestLive, Math.Min(oldest, sinceBulk)),
+        };
     }
 
     /// <summary>Serializes a message, or part of one, as the UTF-8 JSON that is sent on the bus.</summary>
@@ -119,4 +143,7 @@ public sealed record OutboxBacklog
 
     /// <summary>The age of the oldest message in seconds, or 0 if the outbox is empty.</summary>
     public required double OldestSeconds { get; init; }
+
+    /// <summary>Like <see cref="OldestSeconds"/>, but without the time for which bulk messages are held back.</summary>
+    public required double OverdueSeconds { get; init; }
 }

@@ -16,7 +16,7 @@ internal sealed class OutboxCheck(Outbox outbox) : IHealthCheck
             ["rows"] = backlog.Rows,
             ["oldestSeconds"] = backlog.OldestSeconds,
         };
-        return backlog.OldestSeconds > SlowSeconds
+        return backlog.OverdueSeconds > SlowSeconds
             ? HealthCheckResult.Degraded("Messages have waited in the outbox for too long.", data: data)
             : HealthCheckResult.Healthy(data: data);
     }

@@ -15,4 +15,7 @@ public sealed record OutboxMessage(Guid MessageId, Type Type, byte[] Json, strin
         : this(messageId, message.GetType(), Outbox.Serialize(message), traceParent)
     {
     }
+
+    /// <summary>Whether it is part of an import or a feed, so that all other messages may overtake it.</summary>
+    public bool IsBulk { get; init; }
 }

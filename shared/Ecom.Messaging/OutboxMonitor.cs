@@ -17,7 +17,9 @@ public sealed class OutboxMonitor(Outbox outbox, ILogger<OutboxMonitor> logger)
         "ecom.outbox.backlog", "{message}", "Messages waiting in the outbox.");
 
     private static readonly Gauge<double> _oldestAge = _meter.CreateGauge<double>(
-        "ecom.outbox.oldest_age", "s", "The age of the oldest message in the outbox, in seconds.");
+        "ecom.outbox.oldest_age",
+        "s",
+        "The age of the oldest message in the outbox that is not held back, in seconds.");
 
     private long _rows;
 
@@ -33,7 +35,7 @@ public sealed class OutboxMonitor(Outbox outbox, ILogger<OutboxMonitor> logger)
         var backlog = await outbox.ReadBacklogAsync(cancellation);
         Volatile.Write(ref _rows, backlog.Rows);
         _backlog.Record(backlog.Rows);
-        _oldestAge.Record(backlog.OldestSeconds);
+        _oldestAge.Record(backlog.OverdueSeconds);
         if (backlog.Rows > 0)
         {
             // The rows may have been left by a replica that died.

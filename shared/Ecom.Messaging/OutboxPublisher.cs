@@ -100,6 +100,7 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
         var id = Guid.CreateVersion7(now);
         var properties = CreateProperties(id, span);
         (properties.Headers ??= new Dictionary<string, object?>())[BundleRoute.SizeHeader] = bundle.Length;
+        properties.Headers[BundleRoute.BulkHeader] = bundle[0].IsBulk ? 1 : 0;
         await Task.WhenAll(
         [
             .. bundle.Select(row => PublishSingleAsync(row, BundleRoute.Bundled, span, now, cancellation)),

@@ -1,5 +1,7 @@
 using System.Diagnostics.Metrics;
+using System.Globalization;
 using System.Numerics;
+using System.Threading.Channels;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -13,24 +15,27 @@ namespace Ecom.Messaging;
 /// duplicates rather than losses. Writers and the outbox monitor trigger it.
 /// </summary>
 /// <remarks>
-/// Each worker has its own channel and at most <see cref="BatchSize"/> unconfirmed messages. Workers and replicas skip
-/// each other's rows. One worker waits for rows and starts the others while more than one batch is pending.
+/// Each worker has its own channel and one unconfirmed batch. Workers and replicas skip each other's rows. One worker
+/// waits for live rows and starts others while more than one batch is pending. Bulk rows have workers of their own.
 /// </remarks>
 internal sealed partial class OutboxRelay(
     NpgsqlDataSource database,
     Outbox outbox,
     Broker broker,
     SubscriberGate gate,
+    BulkPacer pacer,
     IOptions<MessagingOptions> options,
     TimeProvider clock,
     ILogger<OutboxRelay> logger) : BackgroundService
 {
-    /// <summary>Claims the first rows that are not locked, regardless of the table's size.</summary>
+    /// <summary>Claims the first unlocked rows in a range of positions, regardless of the table's size.</summary>
     /// <remarks>The rows are deleted immediately and reappear if the transaction does not commit.</remarks>
     internal const string Claim = """
         with claimed as (
             delete from outbox
-            where ctid = any(array(select ctid from outbox order by position limit $1 for update skip locked))
+            where ctid = any(array(
+                select ctid from outbox where position between $2 and $3
+                order by position limit $1 for update skip locked))
             returning position, message_id, message_type, body, trace_parent)
         select message_id, message_type, body, trace_parent from claimed order by position
         """;
@@ -43,23 +48,29 @@ internal sealed partial class OutboxRelay(
     /// </remarks>
     internal const string ClaimSettings = $"select set_config('synchronous_commit', 'off', true), {Planner.OnePlan}";
 
-    private const int BatchSize = 256;
-    private static readonly TimeSpan _publishTimeout = TimeSpan.FromSeconds(20);
+    private const string HasBulk = $"select coalesce(max(position), 0) >= {Outbox.BulkOffset} from outbox";
+    private static readonly long _firstBulk = long.Parse(Outbox.BulkOffset, CultureInfo.InvariantCulture);
     private static readonly Meter _meter = new("Ecom.Messaging");
     private static readonly Counter<long> _published =
         _meter.CreateCounter<long>("ecom.outbox.published", "{message}", "Messages published from the outbox.");
 
     private readonly HashSet<string> _bundled = [.. options.Value.Bundled.Select(Envelopes.GetExchange)];
+    private readonly BatchLimit _limit = new();
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    private readonly Channel<bool> _bulkSeen = Channel.CreateBounded<bool>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(RepeatAsync(RelayLiveAsync, stoppingToken), RepeatAsync(RelayBulkAsync, stoppingToken));
+
+    private async Task RepeatAsync(Func<CancellationToken, Task> relay, CancellationToken stoppingToken)
     {
         var failures = 0;
         while (!stoppingToken.IsCancellationRequested)
         {
             try
             {
-                await gate.WaitAsync(stoppingToken);
-                await RelayWhileOpenAsync(stoppingToken);
+                await relay(stoppingToken);
                 failures = 0;
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -84,8 +95,9 @@ internal sealed partial class OutboxRelay(
 
     // The channels are reused until the gate has to check again. While the broker confirms one batch, the next is
     // already being published.
-    private async Task RelayWhileOpenAsync(CancellationToken cancellation)
+    private async Task RelayLiveAsync(CancellationToken cancellation)
     {
+        await gate.WaitAsync(cancellation);
         await using var first = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
         await using var second = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
         var (publisher, other) = (first, second);
@@ -95,14 +107,14 @@ internal sealed partial class OutboxRelay(
             while (gate.IsOpen)
             {
                 var before = unconfirmed;
-                (var rows, unconfirmed) = await BeginBatchAsync(publisher, cancellation);
+                var batch = await BeginBatchAsync(publisher, isBulk: false, cancellation);
+                unconfirmed = batch.Confirmed;
                 (publisher, other) = (other, publisher);
                 await before;
-                if (rows == BatchSize)
+                if (batch.IsFull)
                 {
                     await unconfirmed;
-                    await Task.WhenAll(Enumerable.Range(1, options.Value.RelayWorkers)
-                        .Select(_ => DrainBacklogAsync(cancellation)));
+                    await DrainAsync(isBulk: false, cancellation);
                 }
 
                 await outbox.WaitForRowsAsync(cancellation);
@@ -116,30 +128,42 @@ internal sealed partial class OutboxRelay(
         await unconfirmed;
     }
 
-    // Runs a worker until the backlog is drained.
-    private async Task DrainBacklogAsync(CancellationToken cancellation)
+    private async Task RelayBulkAsync(CancellationToken cancellation)
     {
-        await using var publisher = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
-        for (var rows = BatchSize; gate.IsOpen && rows == BatchSize;)
-        {
-            (rows, var confirmed) = await BeginBatchAsync(publisher, cancellation);
-            await confirmed;
-        }
+        await _bulkSeen.Reader.ReadAsync(cancellation);
+        await gate.WaitAsync(cancellation);
+        await DrainAsync(isBulk: true, cancellation);
     }
 
-    // Claims rows and returns their count and a task that completes when they are confirmed and deleted.
-    private async Task<(int Rows, Task Confirmed)> BeginBatchAsync(
-        OutboxPublisher publisher, CancellationToken cancellation)
+    private Task DrainAsync(bool isBulk, CancellationToken cancellation) =>
+        Task.WhenAll(Enumerable.Range(1, options.Value.RelayWorkers).Select(async _ =>
+        {
+            await using var publisher = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
+            for (var isFull = true; gate.IsOpen && isFull;)
+            {
+                (var rows, isFull, var confirmed) = await BeginBatchAsync(publisher, isBulk, cancellation);
+                await confirmed;
+                if (isBulk && rows.Count > 0)
+                {
+                    outbox.NoteBulkRelayed();
+                    await pacer.WaitAsync(rows, cancellation);
+                }
+            }
+        }));
+
+    private async Task<Batch> BeginBatchAsync(OutboxPublisher publisher, bool isBulk, CancellationToken cancellation)
     {
+        var limit = _limit.Rows;
+
         // Disposing the connection rolls back an uncommitted transaction.
         var connection = await database.OpenConnectionAsync(cancellation);
         try
         {
             var transaction = await connection.BeginTransactionAsync(cancellation);
-            var rows = await ClaimAsync(connection, cancellation);
+            var rows = await ClaimAsync(connection, isBulk, limit, cancellation);
             if (rows.Count > 0)
             {
-                return (rows.Count, EndBatchAsync(publisher, rows, transaction, cancellation));
+                return new Batch(rows, rows.Count == limit, EndBatchAsync(publisher, rows, transaction, cancellation));
             }
         }
         catch
@@ -149,7 +173,7 @@ internal sealed partial class OutboxRelay(
         }
 
         await connection.DisposeAsync();
-        return (0, Task.CompletedTask);
+        return new Batch([], IsFull: false, Task.CompletedTask);
     }
 
     private async Task EndBatchAsync(
@@ -160,27 +184,37 @@ internal sealed partial class OutboxRelay(
     {
         await using var connection = transaction.Connection!;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        timeout.CancelAfter(_publishTimeout);
+        timeout.CancelAfter(BatchLimit.Timeout);
+        var startedAt = clock.GetTimestamp();
         try
         {
             await publisher.PublishAsync(rows, _bundled, clock.GetUtcNow(), timeout.Token);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
+            _limit.Shrink(rows.Count);
             await broker.AbandonConnectionAsync();
-            throw new TimeoutException($"The broker confirmed nothing in {_publishTimeout.TotalSeconds:0} seconds.");
+            throw new TimeoutException(
+                $"The broker did not confirm {rows.Count} messages in {BatchLimit.Timeout.TotalSeconds:0} seconds.");
         }
 
+        _limit.Grow(clock.GetElapsedTime(startedAt));
         await transaction.CommitAsync(cancellation);
         _published.Add(rows.Count);
     }
 
-    private static async Task<IReadOnlyList<OutboxRow>> ClaimAsync(
-        NpgsqlConnection connection, CancellationToken cancellation)
+    // It also starts the bulk workers if they have rows to publish.
+    private async Task<IReadOnlyList<OutboxRow>> ClaimAsync(
+        NpgsqlConnection connection, bool isBulk, int limit, CancellationToken cancellation)
     {
         await using var batch = new NpgsqlBatch(connection);
         batch.Add(ClaimSettings);
-        batch.Add(Claim, new NpgsqlParameter<int> { TypedValue = BatchSize });
+        batch.Add(
+            Claim,
+            new NpgsqlParameter<int> { TypedValue = limit },
+            new NpgsqlParameter<long> { TypedValue = isBulk ? _firstBulk : 0 },
+            new NpgsqlParameter<long> { TypedValue = isBulk ? long.MaxValue : _firstBulk - 1 });
+        batch.Add(HasBulk);
         var rows = new List<OutboxRow>();
         await using var reader = await batch.ExecuteReaderAsync(cancellation);
         await reader.NextResultAsync(cancellation);
@@ -190,7 +224,17 @@ internal sealed partial class OutboxRelay(
                 reader.GetGuid(0),
                 reader.GetString(1),
                 reader.GetFieldValue<byte[]>(2),
-                reader.IsDBNull(3) ? null : reader.GetString(3)));
+                reader.IsDBNull(3) ? null : reader.GetString(3))
+            {
+                IsBulk = isBulk,
+            });
+        }
+
+        await reader.NextResultAsync(cancellation);
+        await reader.ReadAsync(cancellation);
+        if (reader.GetBoolean(0) && (!isBulk || rows.Count == limit))
+        {
+            _bulkSeen.Writer.TryWrite(true);
         }
 
         return rows;
@@ -200,4 +244,7 @@ internal sealed partial class OutboxRelay(
         Level = LogLevel.Warning,
         Message = "Publishing failed ({Failures} in a row), trying again: {Reason}")]
     private partial void LogFailed(int failures, string reason);
+
+    // Its task completes when the rows are confirmed and deleted.
+    private sealed record Batch(IReadOnlyList<OutboxRow> Rows, bool IsFull, Task Confirmed);
 }

@@ -10,6 +10,9 @@ internal sealed record OutboxRow(Guid MessageId, string MessageType, byte[] Body
     /// <summary>The exchange of the type, and its name in MassTransit's envelope: <c>Namespace:Type</c>.</summary>
     public string Exchange { get; } = GetExchange(MessageType);
 
+    /// <inheritdoc cref="OutboxMessage.IsBulk"/>
+    public bool IsBulk { get; init; }
+
     private static string GetExchange(string messageType)
     {
         var name = messageType.AsSpan()[..messageType.IndexOf(',', StringComparison.Ordinal)];

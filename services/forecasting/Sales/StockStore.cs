@@ -47,8 +47,10 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
     private const string MaxDay = "'2999-12-31'";
 
     private const string IsNewStock = """
-        (excluded.told_stock is distinct from products.told_stock or @StockReportedAt > products.told_at
-            or excluded.reported_back_orders <> products.reported_back_orders)
+        (excluded.told_stock is distinct from products.told_stock
+            or excluded.reported_back_orders <> products.reported_back_orders
+            or excluded.told_at > products.told_at
+                and excluded.product_id in (select product_id from sent where counted_at is not null))
         """;
 
     private const string LinesSinceReport = """
@@ -57,28 +59,55 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
           and not exists (select from cancelled_orders c where c.order_id = line.order_id offset 0)
         """;
 
+    private const string Sent = """
+        json_to_recordset(@rows::json) as sent (
+            product_id text, version bigint, name text, category text, price bigint, cost bigint, active boolean,
+            available_from timestamptz, available_until timestamptz, stock int, owed int, counted_at timestamptz,
+            reported_at timestamptz, changed_at timestamptz, day date, backfill boolean)
+        """;
+
+    // Rows are locked in key order, as in all writers.
+    private const string Lock = $"""
+        select count(*), {Planner.OnePlan}
+        from (select from products where product_id = any(@ids) order by product_id for no key update) held;
+        """;
+
     // Undoing an import restores an earlier stock report, so the newest one never happened.
-    private const string ForgetUndoneStock = """
+    private const string ForgetUndoneStock = $"""
         with undone as (
-            select told_at from products
-            where product_id = @ProductId and version < @Version and told_at > @StockReportedAt
-                and told_stock is distinct from @Stock
+            select product_id, told_at from {Sent}
+            cross join lateral (
+                select told_at from products p
+                where p.product_id = sent.product_id and p.version < sent.version and told_at > counted_at
+                    and told_stock is distinct from sent.stock
+                offset 0) as newest
+            where backfill
         ), levels as (
-            delete from stock_levels where product_id = @ProductId and told_at = (select told_at from undone)
+            delete from stock_levels
+            where product_id = any(array(select product_id from undone)) and (product_id, told_at) in (table undone)
         )
-        delete from stock_outs where product_id = @ProductId and out_at = (select told_at from undone);
+        delete from stock_outs
+        where product_id = any(array(select product_id from undone)) and (product_id, out_at) in (table undone);
         """;
 
     // Versions can arrive out of order. An unchanged price is omitted from the history only if the previous version is
     // known, and a late version still adds its price and stock. The trigger apply_stock_report adds receipts.
     private const string Upsert = $"""
-        with before as (
-            select version, active, available_from, available_until from products where product_id = @ProductId
-        ), sent as (
+        with sent as (
+            select sent.*, before.version = sent.version - 1 as is_next,
+                before.version is not null and (before.active, before.available_from, before.available_until)
+                    is distinct from (sent.active, sent.available_from, sent.available_until) as has_new_dates
+            from {Sent}
+            left join lateral (
+                select version, active, available_from, available_until from products
+                where product_id = sent.product_id offset 0) as before on true
+        ), saved as (
             insert into products (product_id, version, name, category, price, cost, active, available_from,
                 available_until, stock, in_stock_at, told_at, told_stock, back_orders, reported_back_orders)
-            values (@ProductId, @Version, @Name, @Category, @Price, @Cost, @Active, @AvailableFrom,
-                @AvailableUntil, @Stock, case when @Stock > 0 then @ReportedAt end, @ReportedAt, @Stock, @Owed, @Owed)
+            select product_id, version, name, category, price, cost, active, available_from,
+                available_until, stock, case when stock > 0 then reported_at end, reported_at, stock, owed, owed
+            from sent
+            order by product_id
             on conflict (product_id) do update
             set version = excluded.version, name = excluded.name, category = excluded.category,
                 price = excluded.price, cost = excluded.cost, active = excluded.active,
@@ -90,43 +119,45 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
                 told_at = case when {IsNewStock} then excluded.told_at else products.told_at end,
                 told_stock = excluded.told_stock, reported_back_orders = excluded.reported_back_orders
             where products.version < excluded.version
-            returning product_id, in_stock_at, stock, told_at, told_stock, price, cost
+            returning product_id, in_stock_at, stock, told_at
+        ), changes as (
+            select sent.*, saved.product_id is not null as is_newest, in_stock_at, saved.stock as left_over, told_at
+            from sent left join saved using (product_id)
         ), priced as (
             insert into price_changes (product_id, changed_at, price, cost)
-            select product_id, @ChangedAt, price, cost from sent
-            where not exists (select from before where version = @Version - 1) or not exists (
+            select product_id, changed_at, price, cost from changes c
+            where is_newest and (is_next is not true or not exists (
                 select from (
                     select price, cost from price_changes
-                    where product_id = @ProductId and changed_at <= @ChangedAt
+                    where product_id = c.product_id and changed_at <= c.changed_at
                     order by changed_at desc limit 1) as last
-                where (last.price, last.cost) is not distinct from (sent.price, sent.cost))
+                where (last.price, last.cost) is not distinct from (c.price, c.cost)))
             on conflict (product_id, changed_at) do update set price = excluded.price, cost = excluded.cost
         ), priced_late as (
             insert into price_changes (product_id, changed_at, price, cost)
-            select @ProductId, @ChangedAt, @Price, @Cost where not exists (select from sent)
+            select product_id, changed_at, price, cost from changes where not is_newest
             on conflict do nothing
         ), levelled as (
             insert into stock_levels (product_id, day, told_at, stock)
-            select product_id, @Day, @ReportedAt, told_stock - @Owed from sent where told_at = @ReportedAt
-            union all
-            select @ProductId, @Day, @StockReportedAt, @Stock - @Owed
-            where not exists (select from sent) and @StockReportedAt::timestamptz is not null
+            select product_id, day, reported_at, stock - owed from changes
+            where case when is_newest then told_at = reported_at else counted_at is not null end
             on conflict (product_id, day) do update set told_at = excluded.told_at, stock = excluded.stock
             where stock_levels.told_at < excluded.told_at
-               or stock_levels.told_at = excluded.told_at and exists (select from sent)
+               or stock_levels.told_at = excluded.told_at and excluded.product_id in (select product_id from saved)
         ), back as (
-            update stock_outs set back_at = @ReportedAt
-            from sent
-            where stock_outs.product_id = sent.product_id and back_at is null and told_stock is distinct from 0
+            update stock_outs
+            set back_at = (select reported_at from changes where product_id = stock_outs.product_id)
+            where back_at is null
+              and product_id = any(array(select product_id from changes where is_newest and stock is distinct from 0))
         ), gone as (
             insert into stock_outs (product_id, in_stock_at, out_at)
-            select product_id, in_stock_at, @ReportedAt from sent where told_stock = 0 and stock = 0
+            select product_id, in_stock_at, reported_at from changes where stock = 0 and left_over = 0
             on conflict (product_id) where back_at is null do nothing
         )
         select exists (
-            select from sent join order_lines using (product_id) cross join before
-            where (active, available_from, available_until)
-                is distinct from (@Active, @AvailableFrom::timestamptz, @AvailableUntil::timestamptz))
+            select from changes
+            cross join lateral (select from order_lines where product_id = changes.product_id limit 1) as sold
+            where is_newest and has_new_dates)
         """;
 
     /// <summary>Whether any product, on sale or not, is in a category or below it.</summary>
@@ -138,16 +169,17 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
     }
 
     /// <summary>
-    /// Saves a product. An unchanged stock number is ignored unless the message has a later report time, because most
-    /// changes concern other fields.
+    /// Saves distinct products. An unchanged stock number is ignored unless the message has a later report time,
+    /// because most changes concern other fields.
     /// </summary>
-    /// <returns>Whether its availability changed, so that it must be forecast again.</returns>
-    public async Task<bool> UpsertAsync(ProductChanged product, CancellationToken cancellation)
+    /// <returns>Whether the availability of any has changed, so that it must be forecast again.</returns>
+    public async Task<bool> UpsertAsync(IReadOnlyList<ProductChanged> products, CancellationToken cancellation)
     {
-        var sentAt = product.StockReportedAt ?? product.ChangedAt;
-        return await database.ExecuteScalarAsync<bool>(
-            product.Backfill ? ForgetUndoneStock + Upsert : Upsert,
-            new
+        var ids = products.Select(product => product.ProductId).ToArray();
+        var rows = JsonRows.Serialize(
+            from product in products
+            let reportedAt = product.StockReportedAt ?? product.ChangedAt
+            select new
             {
                 product.ProductId,
                 product.Version,
@@ -160,12 +192,21 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
                 product.AvailableUntil,
                 product.Stock,
                 Owed = product.BackOrders ?? 0,
-                product.StockReportedAt,
-                ReportedAt = sentAt,
+                CountedAt = product.StockReportedAt,
+                ReportedAt = reportedAt,
                 product.ChangedAt,
-                Day = shop.GetDay(sentAt),
-            },
+                Day = shop.GetDay(reportedAt),
+                product.Backfill,
+            });
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync(
+            products.Any(product => product.Backfill) ? Lock + ForgetUndoneStock : Lock,
+            new { ids, rows },
             cancellation);
+        var hasNewDates = await connection.ExecuteScalarAsync<bool>(Upsert, new { rows }, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return hasNewDates;
     }
 
     /// <summary>Subtracts the units sold since the shop last reported the stock.</summary>

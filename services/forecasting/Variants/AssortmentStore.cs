@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ecom.Contracts.Catalogue;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Sales;
@@ -36,37 +35,56 @@ internal sealed class AssortmentStore(NpgsqlDataSource database, Shop shop, Time
         order by key, 2, product_id
         """;
 
-    /// <summary>Saves these fields of a stored product, unless a newer version has arrived.</summary>
-    /// <returns>The keys whose members or options have changed, and whether the product was a bundle.</returns>
-    public Task<(string[]? Changed, bool WasBundle)> SaveAsync(ProductChanged product, CancellationToken cancellation)
+    /// <summary>Saves these fields of distinct stored products, unless a newer version has arrived.</summary>
+    /// <returns>The keys whose members or options have changed, and the products that were bundles.</returns>
+    public async Task<(string[] Changed, string[] Bundles)> SaveAsync(
+        IReadOnlyList<ProductChanged> products, CancellationToken cancellation)
     {
+        // Rows are locked in key order, as in all writers.
         const string Sql = """
-            with saved as (
-                update products
-                set group_id = @Group, group_name = @GroupName, options = @Options::jsonb,
-                    stock_by_location = @Locations::jsonb, keywords = @Keywords
-                where product_id = @ProductId and version = @Version
-                  and (group_id, group_name, options, stock_by_location, keywords)
-                      is distinct from (@Group, @GroupName, @Options::jsonb, @Locations::jsonb, @Keywords)
+            with sent as materialized (
+                select sent.*, p.is_bundle, p.group_id as old_group_id,
+                    (p.group_id, p.options) is distinct from (sent.group_id, sent.options) as is_regrouped,
+                    (p.group_name, p.stock_by_location, p.keywords)
+                        is distinct from (sent.group_name, sent.stock_by_location, sent.keywords) as has_new_details
+                from (
+                    select * from json_to_recordset(@rows::json) as sent (
+                        product_id text, version bigint, group_id text, group_name text, options jsonb,
+                        stock_by_location jsonb, keywords text)
+                    order by product_id) as sent
+                cross join lateral (
+                    select is_bundle, group_id, options, group_name, stock_by_location, keywords from products
+                    where product_id = sent.product_id and version = sent.version
+                    offset 0 for no key update) as p
+            ), saved as (
+                update products p
+                set group_id = sent.group_id, group_name = sent.group_name, options = sent.options,
+                    stock_by_location = sent.stock_by_location, keywords = sent.keywords
+                from sent
+                where p.product_id = sent.product_id and (is_regrouped or has_new_details)
             )
-            select case when (group_id, options) is distinct from (@Group, @Options::jsonb)
-                        then array_remove(array[product_id, group_id, @Group], null) end, is_bundle
-            from products where product_id = @ProductId and version = @Version
+            select array(
+                    select distinct key from sent, unnest(array[product_id, old_group_id, group_id]) as key
+                    where is_regrouped and key is not null),
+                array(select product_id from sent where is_bundle)
             """;
 
-        return database.QuerySingleOrDefaultAsync<(string[]?, bool)>(
-            Sql,
-            new
-            {
-                product.ProductId,
-                product.Version,
-                product.Group,
-                product.GroupName,
-                Keywords = SearchQuery.GetKeywords(product),
-                Options = product.Options is { } options ? JsonSerializer.Serialize(options) : null,
-                Locations = product.StockByLocation is { } stock ? JsonSerializer.Serialize(stock) : null,
-            },
-            cancellation);
+        var rows = JsonRows.Serialize(products.Select(product => new
+        {
+            product.ProductId,
+            product.Version,
+            GroupId = product.Group,
+            product.GroupName,
+            product.Options,
+            product.StockByLocation,
+            Keywords = SearchQuery.GetKeywords(product),
+        }));
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await using var transaction = await connection.BeginTransactionAsync(cancellation);
+        await connection.ExecuteAsync($"select {Planner.LookUps}", null, cancellation);
+        var saved = await connection.QuerySingleAsync<(string[], string[])>(Sql, new { rows }, cancellation);
+        await transaction.CommitAsync(cancellation);
+        return saved;
     }
 
     /// <summary>Whether any of the products or groups has sales or a launch.</summary>

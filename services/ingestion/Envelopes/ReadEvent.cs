@@ -66,6 +66,14 @@ internal sealed record ReadEvent
     /// <summary>Part of a history import.</summary>
     public bool Backfill { get; init; }
 
+    /// <summary>Whether this is one of many products that were sent together.</summary>
+    [JsonIgnore]
+    public bool IsInFeed { get; init; }
+
+    /// <summary>Whether live events may overtake it on the way to the services.</summary>
+    [JsonIgnore]
+    public bool IsBulk => Backfill || IsInFeed;
+
     /// <summary>
     /// The shop's id for a unique occurrence, such as an order or refund. Each kind and id is accepted once, regardless
     /// of message ids. Null for repeatable events.

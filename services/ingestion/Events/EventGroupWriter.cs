@@ -1,8 +1,6 @@
-using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
-using Ecom.Contracts.Payments;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.DataHealth;
@@ -39,8 +37,6 @@ internal sealed class EventGroupWriter(
     MoneyConverter money,
     IOptions<IngestionOptions> options)
 {
-    private const int MaxMessageEvents = 100;
-
     /// <returns>The outcome of each event, in order.</returns>
     public async Task<IReadOnlyList<EventOutcome>> WriteAsync(
         IReadOnlyList<ReadEvent> received, CancellationToken cancellation)
@@ -55,137 +51,113 @@ internal sealed class EventGroupWriter(
         await ErasureLock.ShareAsync(connection, cancellation);
 
         var orders = await OrderStore.LockAsync(connection, received, cancellation);
-        IReadOnlyList<ReadEvent> events = [.. received.Select(orders.Prepare)];
+        var events = await ResolveAsync(connection, [.. received.Select(orders.Prepare)], cancellation);
+        await RejectAsync(connection, events, cancellation);
+        await FindDuplicatesAsync(connection, events, cancellation);
+        await JournalStore.AddAsync(connection, events, orders, cancellation);
+        await ProductStore.WriteAsync(connection, events, money, cancellation);
+        await ApplyOrdersAsync(connection, orders, events, cancellation);
+
+        // From here on, the outcomes are final.
+        var published = await WritePeopleAsync(connection, orders, events, cancellation);
+        var (entries, messages) = EventMessages.Compose(published);
+        await LogWriter.AppendAsync(connection, entries, cancellation);
+        await keys.RedirectAsync(connection, GetRepeats(events), cancellation);
+        await outbox.AddAsync(connection, [.. messages, .. EventMessages.GetBankResults(events)], cancellation);
+        await OrderStore.SaveAsync(connection, orders, cancellation);
+        await RecordOutcomesAsync(connection, events, cancellation);
+        await transaction.CommitAsync(cancellation);
+        IndexProducts(events);
+        return Array.ConvertAll(events, one => one.Outcome);
+    }
+
+    private async Task<PendingEvent[]> ResolveAsync(
+        NpgsqlConnection connection, IReadOnlyList<ReadEvent> events, CancellationToken cancellation)
+    {
         events = await customers.ResolveAsync(connection, events, cancellation);
         events = await AliasStore.CheckAsync(connection, events, cancellation);
-        var outcomes = new EventOutcome?[events.Count];
-        await RejectAsync(connection, events, outcomes, cancellation);
-        var leaders = FindLeaders(events, outcomes);
-        await ClaimAsync(connection, events, leaders, outcomes, cancellation);
-        await JournalStore.AddAsync(connection, events.Zip(outcomes), orders, cancellation);
-        var products = await ProductStore.WriteAsync(connection, events, outcomes, money, cancellation);
-        await WriteOrdersAsync(connection, orders, events, leaders, outcomes, cancellation);
-        var accepted = events.Where((_, i) => leaders[i] == i && outcomes[i] is null)
-            .SelectMany(orders.GetPublished).ToArray();
-        var rejected = events.Where((_, i) => outcomes[i]?.Rejection is { } why && why != ErasedEventCheck.Old);
-        accepted = await consents.ApplyAsync(connection, accepted, rejected, cancellation);
-        await customers.AddKeysAsync(connection, accepted, cancellation);
-        await GuestStore.AddAsync(connection, personal, accepted, cancellation);
-        var links = await WriteCustomersAsync(connection, accepted, cancellation);
-        accepted = await GuestStore.LinkAsync(connection, accepted, cancellation);
-        await contacts.AddAsync(connection, events.Where((_, i) => outcomes[i]?.Rejection is null), cancellation);
-        var (entries, messages) = Compose(accepted, products, links);
-        await LogWriter.AppendAsync(connection, entries, cancellation);
-        var final = ResolveOutcomes(events, leaders, outcomes);
-        await keys.RedirectAsync(connection, GetRepeats(events, final), cancellation);
-        messages.AddRange(GetBankResults(events, final));
-        await outbox.AddAsync(connection, messages, cancellation);
-
-        await RejectionStore.AddAsync(connection, Rejections(events, final), cancellation);
-        await RejectionStore.MarkReplayedAsync(connection, events, final, cancellation);
-        await OrderStore.SaveAsync(connection, orders, cancellation);
-        await counters.AddAsync(connection, events, final, cancellation);
-        await SenderStore.AddAsync(connection, events, final, cancellation);
-        await transaction.CommitAsync(cancellation);
-        catalogue.Add(products.Values);
-        foreach (var read in accepted.Where(one => products.ContainsKey(one.EventId)))
-        {
-            catalogue.AddAliases(products[read.EventId].ProductId, read.ProductUpdate!.Aliases);
-        }
-
-        return final;
+        return [.. events.Select(read => new PendingEvent(read))];
     }
 
-    private async Task RejectAsync(
-        NpgsqlConnection connection,
-        IReadOnlyList<ReadEvent> events,
-        EventOutcome?[] outcomes,
-        CancellationToken cancellation)
+    private async Task RejectAsync(NpgsqlConnection connection, PendingEvent[] events, CancellationToken cancellation)
     {
-        var erasures = await ErasedEventCheck.RejectAsync(connection, erased, events, cancellation);
-        for (var i = 0; i < events.Count; i++)
+        var erasures = await ErasedEventCheck.RejectAsync(
+            connection, erased, Array.ConvertAll(events, one => one.Read), cancellation);
+        foreach (var (one, erasure) in events.Zip(erasures))
         {
-            var read = events[i];
-            var rejection = erasures[i] ?? read.Rejection;
-            if (rejection is not null)
+            if ((erasure ?? one.Read.Rejection) is { } rejection)
             {
-                outcomes[i] = new EventOutcome(OutcomeStatus.Rejected, read.EventId, rejection)
+                one.Settle(new EventOutcome(OutcomeStatus.Rejected, one.Read.EventId, rejection)
                 {
-                    Waiting = read.Waiting,
-                };
+                    Waiting = one.Read.Waiting,
+                });
             }
         }
     }
 
-    // Returns, for each event, the index of the first event in the batch with the same key. That is the event itself
-    // unless it is a duplicate.
-    private static int[] FindLeaders(IReadOnlyList<ReadEvent> events, EventOutcome?[] outcomes)
+    // Products have no keys, because their content shows whether they are duplicates.
+    private async Task FindDuplicatesAsync(
+        NpgsqlConnection connection, PendingEvent[] events, CancellationToken cancellation)
     {
-        var seen = new Dictionary<(string Kind, string Client, string Id), int>(events.Count);
-        var leaders = new int[events.Count];
-        for (var i = 0; i < events.Count; i++)
+        var keyed = Array.FindAll(events, one => one is { IsOpen: true, Read.Message: not ProductChanged });
+        var seen = new Dictionary<(string Kind, string Client, string Id), PendingEvent>(keyed.Length);
+        foreach (var one in keyed)
         {
-            leaders[i] = i;
-            if (outcomes[i] is not null)
-            {
-                continue;
-            }
+            one.Original = FindOriginal(one, ("", one.Read.Client, one.Read.MessageKey))
+                ?? (one.Read.BusinessId is { } id ? FindOriginal(one, (one.Read.Kind, "", id)) : null);
+        }
 
-            var read = events[i];
-            (string Kind, string Client, string? Id)[] keys =
-            [
-                ("", read.Client, read.MessageKey), (read.Kind, "", read.BusinessId),
-            ];
-            foreach (var (kind, client, id) in keys)
+        var stored = await keys.ClaimAsync(
+            connection, [.. keyed.Where(one => one.IsOpen).Select(one => one.Read)], cancellation);
+        foreach (var one in keyed)
+        {
+            if (stored.TryGetValue(one.Read.EventId, out var firstId))
             {
-                if (id is not null && leaders[i] == i && !seen.TryAdd((kind, client, id), i))
-                {
-                    leaders[i] = leaders[seen[(kind, client, id)]];
-                }
+                one.Settle(new EventOutcome(OutcomeStatus.Duplicate, firstId));
             }
         }
 
-        return leaders;
+        PendingEvent? FindOriginal(PendingEvent one, (string, string, string) key) =>
+            seen.TryAdd(key, one) ? null : seen[key].Original ?? seen[key];
     }
 
-    private async Task ClaimAsync(
-        NpgsqlConnection connection,
-        IReadOnlyList<ReadEvent> events,
-        int[] leaders,
-        EventOutcome?[] outcomes,
-        CancellationToken cancellation)
-    {
-        var claiming = events
-            .Where((read, i) => leaders[i] == i && outcomes[i] is null && read.Message is not ProductChanged)
-            .ToArray();
-        var first = await keys.ClaimAsync(connection, claiming, cancellation);
-        for (var i = 0; i < events.Count; i++)
-        {
-            if (first.TryGetValue(events[i].EventId, out var firstId))
-            {
-                outcomes[i] = new EventOutcome(OutcomeStatus.Duplicate, firstId);
-            }
-        }
-    }
-
-    private async Task WriteOrdersAsync(
-        NpgsqlConnection connection,
-        OrderBook orders,
-        IReadOnlyList<ReadEvent> events,
-        int[] leaders,
-        EventOutcome?[] outcomes,
-        CancellationToken cancellation)
+    private async Task ApplyOrdersAsync(
+        NpgsqlConnection connection, OrderBook orders, PendingEvent[] events, CancellationToken cancellation)
     {
         // Refunds come last, so that they need not wait for an order in the same batch.
-        var open = Enumerable.Range(0, events.Count).Where(i => leaders[i] == i && outcomes[i] is null)
-            .OrderBy(i => events[i].Message is OrderRefunded).ToArray();
-        foreach (var i in open)
+        var open = events.Where(one => one.IsOpen).OrderBy(one => one.Read.Message is OrderRefunded).ToArray();
+        foreach (var one in open)
         {
-            outcomes[i] = orders.Apply(events[i], options.Value.KeepLogDays);
+            if (orders.Apply(one.Read, options.Value.KeepLogDays) is { } outcome)
+            {
+                one.Settle(outcome);
+            }
         }
 
         await keys.ReleaseAsync(
-            connection, [.. open.Where(i => outcomes[i]?.Rejection is not null).Select(i => events[i])], cancellation);
+            connection, [.. open.Where(one => one.Rejection is not null).Select(one => one.Read)], cancellation);
+    }
+
+    // Writes what the events say about customers. Returns the events to publish, each with the link to publish with it.
+    private async Task<ReadEvent[]> WritePeopleAsync(
+        NpgsqlConnection connection, OrderBook orders, PendingEvent[] events, CancellationToken cancellation)
+    {
+        var accepted = events.Where(one => one.IsOpen)
+            .SelectMany(one => one.Product is null
+                ? orders.GetPublished(one.Read)
+                : [one.Read with { Message = one.Product }])
+            .ToArray();
+        var rejected = events.Where(one => one.Rejection is { } why && why != ErasedEventCheck.Old);
+        accepted = await consents.ApplyAsync(connection, accepted, rejected.Select(one => one.Read), cancellation);
+        await customers.AddKeysAsync(connection, accepted, cancellation);
+        await GuestStore.AddAsync(connection, personal, accepted, cancellation);
+        var linked = await WriteCustomersAsync(connection, accepted, cancellation);
+        accepted = await GuestStore.LinkAsync(connection, accepted, cancellation);
+        await contacts.AddAsync(
+            connection, events.Where(one => one.Rejection is null).Select(one => one.Read), cancellation);
+        return Array.ConvertAll(accepted, read => read.Link is null || read.IsGuest || linked.Contains(read.EventId)
+            ? read
+            : read with { Link = null });
     }
 
     // Returns the events whose link is published: the first for each new link, and all on shared browsers.
@@ -215,90 +187,31 @@ internal sealed class EventGroupWriter(
         return published.Select(e => e.EventId).ToHashSet();
     }
 
-    // Events that share a bus message come first, so that each message's rows are adjacent in the log.
-    private static (List<LogEntry> Entries, List<OutboxMessage> Messages) Compose(
-        ReadEvent[] accepted, IReadOnlyDictionary<Guid, ProductChanged> products, IReadOnlySet<Guid> linked)
+    private async Task RecordOutcomesAsync(
+        NpgsqlConnection connection, PendingEvent[] events, CancellationToken cancellation)
     {
-        var entries = new List<LogEntry>(accepted.Length);
-        var messages = new List<OutboxMessage>();
-        CustomerIdentified? GetLink(ReadEvent read) => read.IsGuest || linked.Contains(read.EventId) ? read.Link : null;
+        var read = Array.ConvertAll(events, one => one.Read);
+        var outcomes = Array.ConvertAll(events, one => one.Outcome);
+        await RejectionStore.AddAsync(connection, GetRejections(read, outcomes), cancellation);
+        await RejectionStore.MarkReplayedAsync(connection, read, outcomes, cancellation);
+        await counters.AddAsync(connection, read, outcomes, cancellation);
+        await SenderStore.AddAsync(connection, read, outcomes, cancellation);
+    }
 
-        AddMany(typeof(InteractionsRecorded), "interactions", accepted.Where(e => e.Message is Interaction));
-        AddMany(typeof(CustomEventsRecorded), "events", accepted.Where(e => e.Message is CustomEvent));
-        foreach (var read in accepted.Where(e => e.Message is not (Interaction or CustomEvent)))
-        {
-            var message = products.GetValueOrDefault(read.EventId) ?? read.Message!;
-            var entry = new LogEntry(read, message, read.EventId, GetLink(read));
-            entries.Add(entry);
-            messages.Add(new OutboxMessage(read.EventId, message.GetType(), entry.Json, read.TraceParent));
-        }
-
-        messages.AddRange(accepted.Select(GetLink).OfType<CustomerIdentified>()
-            .Select(link => new OutboxMessage(link.EventId, link, link.TraceParent)));
-        return (entries, messages);
-
-        void AddMany(Type message, string property, IEnumerable<ReadEvent> events)
-        {
-            foreach (var chunk in events.Chunk(MaxMessageEvents))
-            {
-                var busMessageId = Guid.CreateVersion7(chunk[0].ReceivedAt);
-                var own = chunk.Select(e => new LogEntry(e, e.Message!, busMessageId, GetLink(e))).ToArray();
-                entries.AddRange(own);
-                messages.Add(new OutboxMessage(
-                    busMessageId,
-                    message,
-                    ManyEventsJson.Write(property, own.Select(entry => entry.Json)),
-                    chunk.Select(e => e.TraceParent).FirstOrDefault(trace => trace is not null)));
-            }
-        }
+    private void IndexProducts(PendingEvent[] events)
+    {
+        var changes = Array.FindAll(events, one => one.Product is not null);
+        catalogue.Add(changes.Select(one => one.Product!));
+        Array.ForEach(changes, one => catalogue.AddAliases(one.Product!.ProductId, one.Read.ProductUpdate!.Aliases));
     }
 
     // Returns the duplicates that can have another message id than their original.
-    private static IEnumerable<(ReadEvent, Guid)> GetRepeats(
-        IReadOnlyList<ReadEvent> events, EventOutcome[] outcomes) =>
-        events.Zip(outcomes)
-            .Where(one => one.Second.Status == OutcomeStatus.Duplicate
-                && (one.First.BusinessId is not null || OrderBook.GetIds(one.First).Length > 0))
-            .Select(one => (one.First, one.Second.EventId));
+    private static IEnumerable<(ReadEvent, Guid)> GetRepeats(PendingEvent[] events) => events
+        .Where(one => one.Outcome.Status == OutcomeStatus.Duplicate
+            && (one.Read.BusinessId is not null || OrderBook.GetIds(one.Read).Length > 0))
+        .Select(one => (one.Read, one.Outcome.EventId));
 
-    // A payment counts once, but a repeat can bring what the bank said in the meantime.
-    private static IEnumerable<OutboxMessage> GetBankResults(IReadOnlyList<ReadEvent> events, EventOutcome[] outcomes)
-    {
-        foreach (var read in events.Where((_, i) => outcomes[i].Status == OutcomeStatus.Duplicate))
-        {
-            if (read.Message is PaymentAttempted { Backfill: false } payment
-                && payment is not ({ Authentication: null, CodeCheck: null, AddressCheck: null, Succeeded: null }
-                    and { ProviderRisk: null, DeclineCode: null, ReportedBy: null, OtherIds: null }))
-            {
-                var result = new BankResultReported
-                {
-                    PaymentId = payment.PaymentId,
-                    OrderId = payment.OrderId,
-                    Authentication = payment.Authentication,
-                    CodeCheck = payment.CodeCheck,
-                    AddressCheck = payment.AddressCheck,
-                    Succeeded = payment.Succeeded,
-                    ProviderRisk = payment.ProviderRisk,
-                    DeclineCode = payment.DeclineCode,
-                    Report = payment is { ReportedBy: null, OtherIds: null } ? null : payment,
-                    PartitionKey = payment.PartitionKey,
-                };
-                yield return new OutboxMessage(read.EventId, result, read.TraceParent);
-            }
-        }
-    }
-
-    private static EventOutcome[] ResolveOutcomes(
-        IReadOnlyList<ReadEvent> events, int[] leaders, EventOutcome?[] outcomes) =>
-        [.. leaders.Select((leader, i) =>
-        {
-            var outcome = outcomes[leader] ?? new EventOutcome(OutcomeStatus.Accepted, events[leader].EventId);
-            return leader == i ? outcome
-                : outcome.Rejection is not null ? outcome with { EventId = events[i].EventId }
-                : new EventOutcome(OutcomeStatus.Duplicate, outcome.EventId);
-        })];
-
-    private static List<NewRejection> Rejections(IReadOnlyList<ReadEvent> events, EventOutcome[] outcomes)
+    private static List<NewRejection> GetRejections(ReadEvent[] events, EventOutcome[] outcomes)
     {
         var rejections = new List<NewRejection>();
         foreach (var (read, outcome) in events.Zip(outcomes))

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Threading.Channels;
 using Ecom.Hosting.Telemetry;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.Products;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -44,7 +45,7 @@ internal sealed partial class EventWriter : BackgroundService
             return [];
         }
 
-        var submission = new Submission(events, Activity.Current);
+        var submission = new Submission(ProductFeeds.Mark(events), Activity.Current);
         return _waiting.Writer.TryWrite(submission)
             ? await submission.Written.Task.WaitAsync(cancellation)
             : null;

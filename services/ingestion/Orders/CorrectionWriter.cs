@@ -10,6 +10,8 @@ namespace Ecom.Ingestion.Orders;
 internal sealed class CorrectionWriter(
     NpgsqlDataSource database, Outbox outbox, EventPartitionStore partitions, TimeProvider clock)
 {
+    private const int MaxLiveChanges = 10;
+
     /// <summary>Stores locked histories, and returns the events that report their changes.</summary>
     public static async Task<List<ReadEvent>> SaveAsync(
         NpgsqlConnection connection,
@@ -48,8 +50,11 @@ internal sealed class CorrectionWriter(
         var events = await change(connection, cause);
         await LogWriter.AppendAsync(
             connection, events.ConvertAll(one => new LogEntry(one, one.Message!, one.EventId, null)), cancellation);
+        var isBulk = events.Count > MaxLiveChanges;
         await outbox.AddAsync(
-            connection, events.ConvertAll(one => new OutboxMessage(one.EventId, one.Message!)), cancellation);
+            connection,
+            events.ConvertAll(one => new OutboxMessage(one.EventId, one.Message!) { IsBulk = isBulk }),
+            cancellation);
         await transaction.CommitAsync(cancellation);
     }
 }

@@ -7,10 +7,11 @@ namespace Ecom.Ingestion.Products;
 internal sealed class ProductMerge(ProductRow stored, ProductChanged sent, ProductUpdate update)
 {
     /// <summary>Returns the row to store. Its version increases only if the product has changed.</summary>
-    public ProductRow Apply()
+    /// <param name="hasNewDetails">Whether anything other than its stock has changed.</param>
+    public ProductRow Apply(out bool hasNewDetails)
     {
         var described = Describe();
-        var hasNewDetails = stored.Version == 0 || !ProductRow.AreEqual(stored, described);
+        hasNewDetails = stored.Version == 0 || !ProductRow.AreEqual(stored, described);
 
         // A sender of a complete product with a new price repeats the old stock, which is not a new count.
         var next = WithStock(described, isRepeat: hasNewDetails && !update.IsPartial)
@@ -77,7 +78,7 @@ internal sealed class ProductMerge(ProductRow stored, ProductChanged sent, Produ
         var reports = stored.StockReports ?? new StockReports(
             stored.Stock is null && stored.StockToldAt is null ? null : new StockReport(stored.Stock, lastAt),
             new Dictionary<string, StockReport>());
-        if (Sets("stock"))
+        if (Sets("stock") && !IsCountedBefore(reports.Total))
         {
             var total = update.Fields.Contains("stock") ? new StockReport(sent.Stock, sent.ChangedAt) : null;
             reports = reports with { Total = total };
@@ -95,6 +96,10 @@ internal sealed class ProductMerge(ProductRow stored, ProductChanged sent, Produ
                 : stored.StockToldAt,
         };
     }
+
+    // Only a time that the sender states counts. An import dates its products by its last order, not by their count.
+    private bool IsCountedBefore(StockReport? report) =>
+        sent.ChangedAt < report?.At && sent.ChangedAt != sent.ReceivedAt && !sent.Backfill;
 
     private IReadOnlyDictionary<string, DateTimeOffset>? GetFieldTimes() => !update.IsOrdered
         ? stored.FieldTimes

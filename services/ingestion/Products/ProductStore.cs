@@ -33,23 +33,20 @@ internal static class ProductStore
         """;
 
     /// <summary>
-    /// Applies the products among the events that have no outcome yet, in order and in the open transaction. Sets the
-    /// outcome of those that are rejected or change nothing.
+    /// Applies the products among the open events, in order and in the open transaction. Settles those that are
+    /// rejected or change nothing, and gives the others their complete product.
     /// </summary>
-    /// <returns>The complete product after each accepted event, by event id.</returns>
-    public static async Task<IReadOnlyDictionary<Guid, ProductChanged>> WriteAsync(
+    public static async Task WriteAsync(
         NpgsqlConnection connection,
-        IReadOnlyList<ReadEvent> events,
-        EventOutcome?[] outcomes,
+        IReadOnlyList<PendingEvent> events,
         MoneyConverter money,
         CancellationToken cancellation)
     {
-        var written = new Dictionary<Guid, ProductChanged>();
-        var changes = events.Index().Where(e => outcomes[e.Index] is null && e.Item.Message is ProductChanged)
-            .Select(e => (e.Index, Sent: (ProductChanged)e.Item.Message!, Update: e.Item.ProductUpdate!)).ToArray();
+        var changes = events.Where(one => one is { IsOpen: true, Read.Message: ProductChanged })
+            .Select(one => (Event: one, Sent: (ProductChanged)one.Read.Message!)).ToArray();
         if (changes.Length == 0)
         {
-            return written;
+            return;
         }
 
         var ids = changes.Select(change => change.Sent)
@@ -58,7 +55,7 @@ internal static class ProductStore
         var added = changes.Select(change => change.Sent).Where(sent => !products.ContainsKey(sent.ProductId));
         var choices = await ReadGroupChoicesAsync(connection, added, cancellation);
         var modified = new HashSet<string>();
-        foreach (var (index, sent, update) in changes)
+        foreach (var (pending, sent) in changes)
         {
             var stored = products.GetValueOrDefault(sent.ProductId) ?? new ProductRow
             {
@@ -66,20 +63,22 @@ internal static class ProductStore
                 Name = sent.Name,
                 ListedChoice = choices.GetValueOrDefault(sent.Group ?? ""),
             };
-            var next = new ProductMerge(stored, sent, update).Apply();
+            var next = new ProductMerge(stored, sent, pending.Read.ProductUpdate!).Apply(out var hasNewDetails);
             if (ProductRules.Check(next, products) is { } rejection)
             {
-                outcomes[index] = new EventOutcome(OutcomeStatus.Rejected, sent.EventId, rejection);
+                pending.Settle(new EventOutcome(OutcomeStatus.Rejected, sent.EventId, rejection));
                 continue;
             }
 
             if (next.Version > stored.Version)
             {
-                written[sent.EventId] = next.ToMessage(sent, money);
+                var product = next.ToMessage(sent, money);
+                var isStockOnly = !hasNewDetails && HaveSameAmounts(product, stored.ToMessage(sent, money));
+                pending.Product = product with { IsStockOnly = isStockOnly };
             }
             else
             {
-                outcomes[index] = new EventOutcome(OutcomeStatus.Duplicate, stored.EventId);
+                pending.Settle(new EventOutcome(OutcomeStatus.Duplicate, stored.EventId));
             }
 
             // A duplicate can still confirm values at a later time, which an older update must not overwrite.
@@ -91,7 +90,6 @@ internal static class ProductStore
         }
 
         await SaveAsync(connection, modified.Select(id => products[id]), cancellation);
-        return written;
     }
 
     /// <summary>Stores locked products as new versions, and returns the events that publish them.</summary>
@@ -113,6 +111,10 @@ internal static class ProductStore
             Message = row.ToMessage(cause.ReceivedAt, money),
         });
     }
+
+    // A later report converts a foreign price at a later rate.
+    private static bool HaveSameAmounts(ProductChanged left, ProductChanged right) =>
+        (left.Price, left.DisplayPrice, left.Cost) == (right.Price, right.DisplayPrice, right.Cost);
 
     // A new variant takes the choice that a person has made for all others of its group.
     private static async Task<Dictionary<string, bool?>> ReadGroupChoicesAsync(

@@ -51,7 +51,8 @@ internal static class JournalReplay
         var blank = new ProductRow { ProductId = current.ProductId, Name = current.Name };
         foreach (var read in ReadOthers(journal, entry => entry.SetBefore(product)))
         {
-            product = new ProductMerge(product ?? blank, (ProductChanged)read.Message!, read.ProductUpdate!).Apply();
+            product = new ProductMerge(product ?? blank, (ProductChanged)read.Message!, read.ProductUpdate!)
+                .Apply(out _);
         }
 
         return product ?? blank with { Active = false, IsUndone = true };

@@ -28,7 +28,7 @@ internal static class JournalStore
     /// </summary>
     public static async Task AddAsync(
         NpgsqlConnection connection,
-        IEnumerable<(ReadEvent Read, EventOutcome? Outcome)> batch,
+        IEnumerable<PendingEvent> batch,
         OrderBook orders,
         CancellationToken cancellation)
     {
@@ -38,9 +38,9 @@ internal static class JournalStore
 
         // A duplicate order is a report of its own, but a retried message is not.
         var reports = batch
-            .Where(one => one.Outcome is null
-                || (one.Outcome.Rejection is null && one.Read is not { ImportId: null, BusinessId: null }))
-            .Select(one => (one.Read, Subject: FindSubject(one.Read, orders)!, IsNew: one.Outcome is null))
+            .Where(one => !one.IsSettled
+                || (one.Rejection is null && one.Read is not { ImportId: null, BusinessId: null }))
+            .Select(one => (one.Read, Subject: FindSubject(one.Read, orders)!, IsNew: !one.IsSettled))
             .Where(one => one.Subject is not null).OrderBy(one => one.Read.ImportId is null).ToArray();
         var subjects = Array.ConvertAll(reports, one => one.Subject);
         var rows = reports is [] ? []

@@ -32,11 +32,8 @@ internal sealed class LogFillJob(
             : log.ReadEventsAsync(fill.Cursor, cancellation);
         await foreach (var page in pages)
         {
-            foreach (var message in isCatalogue ? page.Messages : [])
-            {
-                await products.SaveAsync(message.As<ProductChanged>(), cancellation);
-            }
-
+            await Task.WhenAll((isCatalogue ? page.Messages : [])
+                .Select(message => products.SaveAsync(message.As<ProductChanged>(), cancellation)));
             var next = page.CaughtUp ? nextStage : fill with { Cursor = page.Next };
             await store.SaveAsync([.. page.Messages.Select(Parse).OfType<object>()], next, cancellation);
         }

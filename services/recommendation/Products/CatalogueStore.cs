@@ -1,5 +1,7 @@
+using System.Text;
 using Dapper;
 using Ecom.Contracts.Catalogue;
+using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -10,25 +12,36 @@ namespace Ecom.Recommendation.Products;
 /// </summary>
 internal sealed class CatalogueStore(NpgsqlDataSource database)
 {
-    private const string IsNewStock =
-        "(excluded.stock is distinct from products.stock or @StockReportedAt > products.told_at)";
+    private const string IsNewStock = """
+        (excluded.stock is distinct from products.stock or excluded.told_at > products.told_at
+            and excluded.product_id in (select product_id from sent where is_counted))
+        """;
 
-    // Locks the row first, so that concurrent orders are taken into account.
+    // Locks the rows first, so that concurrent orders are taken into account.
     private const string Upsert = $"""
-        select from products where product_id = @ProductId for update;
+        select {Planner.LookUps};
+        select count(*) from (select from products where product_id = any(@ids) order by product_id for update) held;
+        with sent as (
+            select * from json_to_recordset(@rows::json) as sent (
+                product_id text, version bigint, name text, brand text, category text, price bigint, currency text,
+                stock int, active boolean, group_name text, details text, available_from timestamptz,
+                available_until timestamptz, attributes text[], group_id text, other_categories text[], image_url text,
+                url text, told_at timestamptz, is_counted boolean, description_terms int[], changed_at timestamptz,
+                received_at timestamptz, listed boolean, backorders_allowed boolean, display_price bigint)
+        )
         insert into products (
             product_id, version, name, brand, category, price, currency, stock, active, group_name, details,
             available_from, available_until, attributes, group_id, other_categories, image_url, url, told_at, left_over,
             description_terms, added_at, received_at, listed, backorders_allowed, display_price, listing_version)
-        values (@ProductId, @Version, @Name, @Brand, @Category, @Price, @Currency, @Stock, @Active,
-            @GroupName, convert_from(@Details, 'UTF8')::json,
-            @AvailableFrom, @AvailableUntil, @Attributes, @Group, @OtherCategories, @ImageUrl, @Url,
-            coalesce(@StockReportedAt, @ChangedAt),
-            @Stock - (
+        select product_id, version, name, brand, category, price, currency, stock, active, group_name, details::json,
+            available_from, available_until, attributes, group_id, other_categories, image_url, url, told_at,
+            stock - (
                 select coalesce(sum(units), 0)::int from sold_units
-                where product_id = @ProductId and placed_at > coalesce(@StockReportedAt, @ChangedAt)),
-            @DescriptionTerms, case when @Active then @ChangedAt end, case when @Active then @ReceivedAt end,
-            @Listed, @BackordersAllowed, @DisplayPrice, @Version)
+                where product_id = sent.product_id and placed_at > sent.told_at),
+            description_terms, case when active then changed_at end, case when active then received_at end,
+            listed, backorders_allowed, display_price, version
+        from sent
+        order by product_id
         on conflict (product_id) do update
         set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
             price = excluded.price, currency = excluded.currency, stock = excluded.stock, active = excluded.active,
@@ -40,56 +53,24 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             backorders_allowed = excluded.backorders_allowed, display_price = excluded.display_price,
             listing_version = excluded.version,
             told_at = case when {IsNewStock} then excluded.told_at else products.told_at end,
-            left_over = case when {IsNewStock}
-                then excluded.stock - (
-                    select coalesce(sum(units), 0)::int from sold_units
-                    where product_id = excluded.product_id and placed_at > excluded.told_at)
-                else products.left_over end
+            left_over = case when {IsNewStock} then excluded.left_over else products.left_over end
         where products.version < excluded.version;
-        update products
-        set added_at = least(added_at, @ChangedAt), received_at = least(received_at, @ReceivedAt),
+        update products p
+        set added_at = least(added_at, sent.changed_at), received_at = least(p.received_at, sent.received_at),
             updated_at = clock_timestamp()
-        where product_id = @ProductId and @Active
-            and (added_at <= @ChangedAt and received_at <= @ReceivedAt) is not true;
-        delete from sold_units
-        where product_id = @ProductId and placed_at <= (select told_at from products where product_id = @ProductId);
+        from unnest(@activeIds, @changedAt, @receivedAt) as sent (product_id, changed_at, received_at)
+        where p.product_id = sent.product_id
+            and (added_at <= sent.changed_at and p.received_at <= sent.received_at) is not true;
+        delete from sold_units s
+        where product_id = any(@ids) and placed_at <= (select told_at from products where product_id = s.product_id);
         """;
 
-    public async Task UpsertAsync(ProductChanged product, CancellationToken cancellation)
-    {
-        var entry = CatalogueProduct.From(product);
-        await database.ExecuteAsync(
-            Upsert,
-            new
-            {
-                product.ProductId,
-                product.Version,
-                product.Name,
-                product.Brand,
-                product.Category,
-                Price = product.Price?.BaseAmount,
-                Currency = product.Price?.BaseCurrency,
-                product.Stock,
-                product.Active,
-                product.Listed,
-                product.BackordersAllowed,
-                DisplayPrice = product.DisplayPrice?.BaseAmount,
-                product.AvailableFrom,
-                product.AvailableUntil,
-                product.StockReportedAt,
-                product.ChangedAt,
-                product.ReceivedAt,
-                product.Group,
-                product.GroupName,
-                entry.Details,
-                entry.DescriptionTerms,
-                entry.OtherCategories,
-                product.ImageUrl,
-                product.Url,
-                entry.Attributes,
-            },
-            cancellation);
-    }
+    private readonly MessageBatcher<ProductChanged> _batches = UpsertBatches.Create<ProductChanged>(
+        product => product.ProductId, (products, cancellation) => WriteAsync(database, products, cancellation));
+
+    /// <summary>Stores a product together with others that arrive at the same time.</summary>
+    public Task UpsertAsync(ProductChanged product, CancellationToken cancellation) =>
+        _batches.WriteAsync(product, cancellation);
 
     /// <summary>Returns the database's time if products that an earlier release stored lack facts, or null.</summary>
     public Task<DateTime?> FindIncompleteAsync(CancellationToken cancellation) =>
@@ -169,5 +150,54 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             """;
 
         return database.QueryAsync<CatalogueProduct>(Sql, new { ids }, cancellation);
+    }
+
+    private static Task WriteAsync(
+        NpgsqlDataSource database, IReadOnlyList<ProductChanged> products, CancellationToken cancellation)
+    {
+        ProductChanged[] active = [.. products.Where(product => product.Active)];
+        var arguments = new
+        {
+            ids = products.Select(product => product.ProductId).ToArray(),
+            rows = JsonRows.Serialize(products.Select(ToRow)),
+            activeIds = Array.ConvertAll(active, product => product.ProductId),
+            changedAt = Array.ConvertAll(active, product => product.ChangedAt.UtcDateTime),
+            receivedAt = Array.ConvertAll(active, product => product.ReceivedAt.UtcDateTime),
+        };
+        return database.ExecuteAsync(Upsert, arguments, cancellation);
+    }
+
+    private static object ToRow(ProductChanged product)
+    {
+        var entry = CatalogueProduct.From(product);
+        return new
+        {
+            product.ProductId,
+            product.Version,
+            product.Name,
+            product.Brand,
+            product.Category,
+            entry.Price,
+            entry.Currency,
+            product.Stock,
+            product.Active,
+            product.Listed,
+            product.BackordersAllowed,
+            DisplayPrice = product.DisplayPrice?.BaseAmount,
+            product.AvailableFrom,
+            product.AvailableUntil,
+            ToldAt = product.StockReportedAt ?? product.ChangedAt,
+            IsCounted = product.StockReportedAt is not null,
+            product.ChangedAt,
+            product.ReceivedAt,
+            entry.GroupId,
+            product.GroupName,
+            Details = Encoding.UTF8.GetString(entry.Details!),
+            entry.DescriptionTerms,
+            entry.OtherCategories,
+            product.ImageUrl,
+            product.Url,
+            entry.Attributes,
+        };
     }
 }

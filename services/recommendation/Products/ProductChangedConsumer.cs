@@ -1,4 +1,5 @@
 using Ecom.Contracts.Catalogue;
+using Ecom.Messaging;
 using MassTransit;
 
 namespace Ecom.Recommendation.Products;
@@ -6,6 +7,7 @@ namespace Ecom.Recommendation.Products;
 /// <summary>
 /// Stores a product's name, category, stock and availability. The highest version wins, so it is idempotent.
 /// </summary>
+[Batched(InBundles = true)]
 internal sealed class ProductChangedConsumer(CatalogueStore catalogue) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) =>

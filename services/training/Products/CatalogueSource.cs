@@ -31,10 +31,8 @@ internal sealed partial class CatalogueSource(
         await foreach (var page in services.GetRequiredService<MessageLog>().ReadProductsAsync(null, cancellation))
         {
             var products = page.Messages.Select(one => one.As<ProductChanged>());
-            foreach (var product in products.Where(one => ids.Contains(one.ProductId)))
-            {
-                await store.UpsertAsync(product, cancellation);
-            }
+            await Task.WhenAll(
+                products.Where(one => ids.Contains(one.ProductId)).Select(one => store.UpsertAsync(one, cancellation)));
         }
     }
 

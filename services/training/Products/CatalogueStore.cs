@@ -1,4 +1,6 @@
+using System.Text;
 using Ecom.Contracts.Catalogue;
+using Ecom.Messaging;
 using Ecom.Recommendation.Products;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -15,10 +17,13 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
         insert into products (
             product_id, version, name, brand, category, price, active, group_id, group_version, group_name, currency,
             other_categories, attributes, details, description_terms, content_version, listed, listing_version)
-        values (
-            @ProductId, @Version, @Name, @Brand, @Category, @Price, @Active, @GroupId, @Version, @GroupName, @Currency,
-            @OtherCategories, @Attributes, convert_from(@Details, 'UTF8')::json, @DescriptionTerms, @Version, @Listed,
-            @Version)
+        select product_id, version, name, brand, category, price, active, group_id, version, group_name, currency,
+            other_categories, attributes, details::json, description_terms, version, listed, version
+        from json_to_recordset(@rows::json) as sent (
+            product_id text, version bigint, name text, brand text, category text, price bigint, active boolean,
+            group_id text, group_name text, currency text, other_categories text[], attributes text[], details text,
+            description_terms int[], listed boolean)
+        order by product_id
         on conflict (product_id) do update
         set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
             price = excluded.price, active = excluded.active, group_id = excluded.group_id,
@@ -30,29 +35,12 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             and least(products.content_version, products.listing_version) < excluded.version
         """;
 
-    public Task UpsertAsync(ProductChanged product, CancellationToken cancellation)
-    {
-        var entry = CatalogueProduct.From(product);
-        var parameters = new
-        {
-            entry.ProductId,
-            entry.Version,
-            entry.Name,
-            entry.Brand,
-            entry.Category,
-            entry.Price,
-            entry.Active,
-            entry.Listed,
-            entry.GroupId,
-            entry.GroupName,
-            entry.Currency,
-            entry.OtherCategories,
-            entry.Attributes,
-            entry.Details,
-            entry.DescriptionTerms,
-        };
-        return database.ExecuteAsync(Upsert, parameters, cancellation);
-    }
+    private readonly MessageBatcher<ProductChanged> _batches = UpsertBatches.Create<ProductChanged>(
+        product => product.ProductId, (products, cancellation) => WriteAsync(database, products, cancellation));
+
+    /// <summary>Stores a product together with others that arrive at the same time.</summary>
+    public Task UpsertAsync(ProductChanged product, CancellationToken cancellation) =>
+        _batches.WriteAsync(product, cancellation);
 
     /// <summary>Returns the products that were stored by a release that kept fewer facts.</summary>
     public Task<List<string>> ListIncompleteAsync(CancellationToken cancellation) => database.QueryAsync<string>(
@@ -69,5 +57,29 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             """;
 
         return await database.QueryAsync<CatalogueProduct>(Sql, null, cancellation);
+    }
+
+    private static Task WriteAsync(
+        NpgsqlDataSource database, IReadOnlyList<ProductChanged> products, CancellationToken cancellation)
+    {
+        var rows = JsonRows.Serialize(products.Select(CatalogueProduct.From).Select(entry => new
+        {
+            entry.ProductId,
+            entry.Version,
+            entry.Name,
+            entry.Brand,
+            entry.Category,
+            entry.Price,
+            entry.Active,
+            entry.Listed,
+            entry.GroupId,
+            entry.GroupName,
+            entry.Currency,
+            entry.OtherCategories,
+            entry.Attributes,
+            Details = Encoding.UTF8.GetString(entry.Details!),
+            entry.DescriptionTerms,
+        }));
+        return database.ExecuteAsync(Upsert, new { rows }, cancellation);
     }
 }

@@ -1,4 +1,5 @@
 using Ecom.Contracts.Catalogue;
+using Ecom.Messaging;
 using MassTransit;
 
 namespace Ecom.Training.Products;
@@ -6,8 +7,10 @@ namespace Ecom.Training.Products;
 /// <summary>
 /// Stores product attributes for content-based models. The highest version wins, so it is idempotent.
 /// </summary>
+[Batched(InBundles = true)]
 internal sealed class ProductChangedConsumer(CatalogueStore catalogue) : IConsumer<ProductChanged>
 {
-    public Task Consume(ConsumeContext<ProductChanged> context) =>
-        catalogue.UpsertAsync(context.Message, context.CancellationToken);
+    public Task Consume(ConsumeContext<ProductChanged> context) => context.Message.IsStockOnly
+        ? Task.CompletedTask
+        : catalogue.UpsertAsync(context.Message, context.CancellationToken);
 }

@@ -86,6 +86,11 @@ public sealed record ProductChanged
     /// <summary>Deprecated. Use <see cref="StockReportedAt"/>, which has the same value.</summary>
     public DateTimeOffset? StockToldAt { get => StockReportedAt; init => StockReportedAt ??= value; }
 
+    /// <summary>
+    /// True if only the stock differs from the previous version, so a consumer that ignores stock can skip the message.
+    /// </summary>
+    public bool IsStockOnly { get; init; }
+
     /// <summary>False when the shop no longer sells it.</summary>
     public bool Active { get; init; } = true;
 

@@ -27,6 +27,9 @@ internal sealed partial class BundleRoute(string exchange, string queue, Broker 
     /// <summary>The header that holds the number of messages in a bundle.</summary>
     public const string SizeHeader = "Bundle-Size";
 
+    /// <summary>The header that marks a bundle of an import or a feed.</summary>
+    public const string BulkHeader = "Bundle-Bulk";
+
     /// <summary>Returns MassTransit's name for the exchange of a type's bundles.</summary>
     public static string GetExchange(string exchange) => $"{typeof(Bundle<>).Namespace}:Bundle--{exchange}--";
 

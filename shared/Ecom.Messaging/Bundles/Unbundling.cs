@@ -32,9 +32,10 @@ internal sealed partial class Unbundling(
     /// <summary>Lets a queue receive bundles of the message type that its consumer handles.</summary>
     public void AddTo(IReceiveEndpointConfigurator endpoint, string queue, Type consumer)
     {
-        var slots = new SemaphoreSlim(MaxConcurrentBundles);
+        // Bulk bundles wait among themselves, so that live messages pass them.
+        var (live, bulk) = (new SemaphoreSlim(MaxConcurrentBundles), new SemaphoreSlim(MaxConcurrentBundles));
         endpoint.AddPrePipeSpecification(new InlineFilterPipeSpecification<ConsumeContext>(
-            (delivery, next) => ThrottleAsync(delivery, next, slots)));
+            (delivery, next) => ThrottleAsync(delivery, next, IsBulk(delivery) ? bulk : live)));
         var message = consumer.GetInterface(typeof(IConsumer<>).Name)!.GenericTypeArguments[0];
         typeof(Unbundling).GetMethod(nameof(Add), BindingFlags.Instance | BindingFlags.NonPublic)!
             .MakeGenericMethod(consumer, message)
@@ -55,7 +56,10 @@ internal sealed partial class Unbundling(
         return true;
     }
 
-    // An individual message holds no slot, but it must not overtake bundles that are waiting for one, because fraud
+    private static bool IsBulk(ConsumeContext delivery) =>
+        delivery.ReceiveContext.TransportHeaders.Get<int>(BundleRoute.BulkHeader) == 1;
+
+    // An individual message holds no slot, but it must not overtake live bundles that wait for one, because fraud
     // scores a payment using the payments before it.
     private static async Task ThrottleAsync(ConsumeContext delivery, IPipe<ConsumeContext> next, SemaphoreSlim slots)
     {

@@ -10,6 +10,10 @@ public static class Planner
     public const string OnePlan =
         "set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true)";
 
+    /// <summary>Like <see cref="OnePlan"/>, and joins look up each row by its key instead of reading a table.</summary>
+    public const string LookUps =
+        $"{OnePlan}, set_config('enable_hashjoin', 'off', true), set_config('enable_mergejoin', 'off', true)";
+
     /// <summary>Ends <see cref="OnePlan"/> early.</summary>
     public const string UsualPlans =
         "set_config('plan_cache_mode', null, true), set_config('enable_seqscan', null, true)";

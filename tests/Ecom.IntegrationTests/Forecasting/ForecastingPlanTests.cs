@@ -204,7 +204,8 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         await AssertCheapAsync<SalesStore>(store => store.ChangeAsync(SampleOrder.Replace(order), default));
         await AssertCheapAsync<ReturnStore>(store => store.SaveAllAsync([new("op1-1", 2, [])], default));
         await AssertCheapAsync<ReturnHistoryReader>(reader => reader.ReadVersionAsync(default));
-        await AssertCheapAsync<StockStore>(store => store.UpsertAsync(soldOut, default));
+        await AssertCheapAsync<StockStore>(store => store.UpsertAsync([soldOut], default));
+        await AssertCheapAsync<AssortmentStore>(store => store.SaveAsync([soldOut with { Group = "teas" }], default));
     }
 
     [Fact]

@@ -91,7 +91,7 @@ public sealed class PriceAdviceTests : IAsyncLifetime
         Task<PriceAdvice> AdviseAsync() => _shop.ReadAsync<PriceAdvice>("/v1/products/tee-m/price-advice");
 
         Task SellOutAsync(string id) => _shop.Service.Services.GetRequiredService<StockStore>().UpsertAsync(
-            _shop.Product(id, stock: 0) with { Category = "Goods", Price = Pounds(20), Cost = Pounds(17) }, default);
+            [_shop.Product(id, stock: 0) with { Category = "Goods", Price = Pounds(20), Cost = Pounds(17) }], default);
     }
 
     [Fact]
@@ -186,7 +186,7 @@ public sealed class PriceAdviceTests : IAsyncLifetime
 
     private async Task AddAsync(string id, string category, int pounds = 20) =>
         await _shop.Service.Services.GetRequiredService<StockStore>()
-            .UpsertAsync(_shop.Product(id, null) with { Category = category, Price = Pounds(pounds) }, default);
+            .UpsertAsync([_shop.Product(id, null) with { Category = category, Price = Pounds(pounds) }], default);
 
     private async Task SellAsync(string id, Func<OrderPlaced, long, OrderPlaced> change, string? group = null)
     {

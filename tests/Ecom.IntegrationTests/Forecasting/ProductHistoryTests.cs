@@ -1,3 +1,4 @@
+using Ecom.Contracts.Catalogue;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 using Microsoft.Extensions.DependencyInjection;
@@ -24,15 +25,14 @@ public sealed class ProductHistoryTests
             foreach (var version in order.Select(digit => digit - '0'))
             {
                 var (at, price) = (_first.AddDays(version - 1), _prices[version - 1]);
-                await stock.UpsertAsync(
-                    shop.Product(order, stock: 10 * version) with
-                    {
-                        Version = version,
-                        Price = RunningForecasting.Pence(price),
-                        ChangedAt = at,
-                        StockReportedAt = at,
-                    },
-                    default);
+                var product = shop.Product(order, stock: 10 * version) with
+                {
+                    Version = version,
+                    Price = RunningForecasting.Pence(price),
+                    ChangedAt = at,
+                    StockReportedAt = at,
+                };
+                await stock.UpsertAsync([product], default);
             }
 
             var changes = (await prices.ReadAsync([order], default))[order].Changes;
@@ -40,5 +40,31 @@ public sealed class ProductHistoryTests
             var days = await stock.ReadDaysAsync(order, new(2026, 3, 1), new(2026, 3, 4), default);
             Assert.Equal([10, 20, 30, 40], days.Select(day => day.Stock));
         }
+    }
+
+    [Fact]
+    public async Task Each_product_of_a_batch_gets_its_own_history()
+    {
+        await using var shop = await RunningForecasting.StartAsync();
+        var stock = shop.Service.Services.GetRequiredService<StockStore>();
+        ProductChanged Report(string id, int day, int units) => shop.Product(id, units) with
+        {
+            Version = day,
+            ChangedAt = _first.AddDays(day - 1),
+            StockReportedAt = _first.AddDays(day - 1),
+        };
+
+        await stock.UpsertAsync([Report("back", 1, 0), Report("gone", 1, 5), Report("late", 3, 7)], default);
+        await stock.UpsertAsync(
+            [Report("late", 2, 0), Report("gone", 2, 0), Report("back", 3, 4), Report("new", 1, 2)], default);
+
+        string[] ids = ["back", "gone", "late", "new"];
+        var outs = await stock.ReadStockOutsAsync(ids, default);
+        Assert.Equal(
+            [("back", 1, 3), ("gone", 2, null)],
+            ids.SelectMany(id => outs[id]).Select(one => (one.ProductId, one.Reported!.Value.Day, one.Back?.Day)));
+        var days = await Task.WhenAll(
+            ids.Select(id => stock.ReadDaysAsync(id, new(2026, 3, 2), new(2026, 3, 3), default)));
+        Assert.Equal([0, 4, 0, 0, 0, 7, 2, 2], days.SelectMany(some => some).Select(day => day.Stock));
     }
 }

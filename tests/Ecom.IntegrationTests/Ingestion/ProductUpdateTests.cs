@@ -106,6 +106,40 @@ public sealed class ProductUpdateTests(IngestionFixture ingestion) : IClassFixtu
             AssertHas("""{"name":"New","brand":"Lumen","price":500,"stock":405}""", product));
     }
 
+    [Theory]
+    [InlineData(""" "stock":9 """)]
+    [InlineData(""" "stock":9,"merge":true """)]
+    [InlineData(""" "stock":9,"name":"Cup" """)]
+    public async Task A_stock_that_was_counted_earlier_does_not_undo_a_sell_out(string fields)
+    {
+        var id = $"late-{Guid.NewGuid()}";
+        await PutAsync(id, """{"name":"Mug","stock":0}""");
+        var soldOut = await ProductAsync(id);
+
+        var counted = soldOut.StockReportedAt!.Value.AddMinutes(-1);
+        await PutManyAsync($$"""{"product_id":"{{id}}","changed_at":"{{counted:O}}",{{fields}}}""");
+
+        var product = await ProductAsync(id);
+        Assert.Equal((0, soldOut.StockReportedAt), (product.Stock, product.StockReportedAt));
+    }
+
+    [Fact]
+    public async Task A_message_says_whether_only_the_stock_has_changed()
+    {
+        var flags = new List<bool>();
+        foreach (var json in new[]
+        {
+            """{"name":"Mug","price":5,"stock":3}""", """{"stock":2}""", """{"name":"Mug","price":5,"stock":1}""",
+            """{"price":6,"stock":0}""",
+        })
+        {
+            await PutAsync("flagged", json);
+            flags.Add((await ProductAsync("flagged")).IsStockOnly);
+        }
+
+        Assert.Equal([false, true, true, false], flags);
+    }
+
     [Fact]
     public async Task Locations_outlast_a_replaced_product_and_give_way_to_a_newer_total()
     {

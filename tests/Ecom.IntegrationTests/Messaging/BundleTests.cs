@@ -142,6 +142,29 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
+    public async Task A_single_message_overtakes_the_queued_bundles_of_an_import()
+    {
+        using var client = _service.CreateClient();
+        await AwaitFilterAsync();
+        await using (var connection = await Database.OpenConnectionAsync())
+        {
+            await using var transaction = await connection.BeginTransactionAsync();
+            await connection.ExecuteAsync("lock order_lines in share mode");
+            for (var bundle = 1; bundle <= 7; bundle++)
+            {
+                await PublishAsync($"order-{bundle}", 4, isBulk: true);
+                await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 4 * bundle);
+            }
+
+            await PublishAsync("single", 1);
+            await Eventually.ReadAsync(
+                () => Task.FromResult(_deliveries.Sizes.Order().ToArray()), sizes => sizes is [1, 4, 4, 4, 4, 4, 4]);
+        }
+
+        await AwaitOrdersAsync(29);
+    }
+
+    [Fact]
     public async Task An_abandoned_bundle_is_redelivered_singly_and_only_the_unreadable_message_is_parked()
     {
         OutboxRow[] rows = [Row("first"), Row("half", """{"orderId":"half","ofLaterVersion":1}"""), Row("last")];
@@ -202,12 +225,12 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
         return await Record.ExceptionAsync(publishing.AsTask) is PublishException { IsReturn: true };
     });
 
-    private async Task<Guid[]> PublishAsync(string name, int count)
+    private async Task<Guid[]> PublishAsync(string name, int count, bool isBulk = false)
     {
         OutboxMessage[] messages =
         [
             .. Enumerable.Range(0, count).Select(number => TeaOrder.Create($"{name}-{number}"))
-                .Select(order => new OutboxMessage(order.EventId, order)),
+                .Select(order => new OutboxMessage(order.EventId, order) { IsBulk = isBulk }),
         ];
         await using var connection = await Database.OpenConnectionAsync();
         await _service.Services.GetRequiredService<Outbox>().AddAsync(connection, messages, default);

@@ -18,15 +18,15 @@ public sealed class OutboxPlanTests(IngestionFixture ingestion) : IClassFixture<
         await using var connection = await ingestion.Database.OpenConnectionAsync();
         await using var transaction = await connection.BeginTransactionAsync();
         await connection.ExecuteAsync(OutboxRelay.ClaimSettings);
-        await connection.ExecuteAsync($"prepare claim (int) as {OutboxRelay.Claim}");
-        await connection.ExecuteAsync($"execute claim ({BatchSize})");
+        await connection.ExecuteAsync($"prepare claim (int, bigint, bigint) as {OutboxRelay.Claim}");
+        await connection.ExecuteAsync($"execute claim ({BatchSize}, 0, {long.MaxValue})");
         await connection.ExecuteAsync("""
             insert into outbox (message_id, message_type, body)
             select gen_random_uuid(), 'none', repeat('x', 500) from generate_series(1, 5000)
             """);
 
         var plan = await connection.ExecuteScalarAsync<string>(
-            $"explain (analyze, format json) execute claim ({BatchSize})");
+            $"explain (analyze, format json) execute claim ({BatchSize}, 0, {long.MaxValue})");
         var madeAgain = await connection.ExecuteScalarAsync<long>(
             "select custom_plans from pg_prepared_statements where name = 'claim'");
         await connection.ExecuteAsync("deallocate claim");

@@ -51,14 +51,12 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
 
     public async Task<BenchResult> RunAsync(int customers, Action<string> report, CancellationToken cancellation)
     {
-        report("reference: the bare endpoint for 3 s");
-        var bare = await BareEndpoint.MeasureAsync(
-            client.Address("ingestion"), perSecond: 0, ShopSender.RequestsInFlight, cancellation);
         report("simulating a new shop");
         var (sender, events) = await PrepareAsync(customers, cancellation);
 
         report($"sending {events.Length:N0} events");
         var (meter, tally) = (new CpuMeter(instance), new Tally());
+        using var work = new ReferenceWork();
         meter.Start();
         var watch = Stopwatch.StartNew();
         await sender.SendEventsAsync(events, new HashSet<int>(), batch => tally.Add(batch.Tally()), cancellation);
@@ -66,7 +64,8 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
         await new Backlog(client).DrainAsync(report, cancellation);
         var processed = watch.Elapsed.TotalSeconds;
         var spent = meter.Stop(out var others);
-        var bareRate = bare.Sent / bare.Seconds;
+        var reference = await work.StopAsync();
+        var perEvent = spent.Values.Sum() * 1e6 / events.Length;
         return new BenchResult
         {
             Bench = "shop",
@@ -76,11 +75,11 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
                 ["acceptedPerSecond"] = Math.Round(events.Length / sent),
                 ["events"] = events.Length,
                 ["unaccounted"] = events.Length - tally.AcceptedEvents,
-                ["cpuMicrosecondsPerEvent"] = Math.Round(spent.Values.Sum() * 1e6 / events.Length, 1),
+                ["cpuMicrosecondsPerEvent"] = Math.Round(perEvent, 1),
                 ["coresOfOthers"] = Math.Round(others / processed, 2),
             },
-            Yardstick = new Dictionary<string, double> { ["requestsPerSecond"] = Math.Round(bareRate) },
-            Ratio = Math.Round(events.Length / processed / bareRate, 3),
+            Yardstick = new Dictionary<string, double> { [ReferenceWork.Metric] = Math.Round(reference, 1) },
+            Ratio = Math.Round(perEvent / reference, 3),
             Processes = spent.ToDictionary(
                 one => one.Key,
                 IReadOnlyDictionary<string, double> (one) => Describe(one.Key, one.Value / events.Length)),

@@ -22,6 +22,7 @@ internal static class BenchCommand
     public static Command Create() => new("bench", "Measures the running system.")
     {
         Shop(),
+        Products(),
         Ingest(),
         WebhookBenchCommand.Create(),
         Replicas(),
@@ -56,6 +57,25 @@ internal static class BenchCommand
             [
                 context => new ShopBench(context.Client, context.Target, context.Instance).RunAsync(
                     parsed.GetValue(customers), context.Report, cancellation),
+            ],
+            parsed.GetValue(json),
+            cancellation));
+        return command;
+    }
+
+    private static Command Products()
+    {
+        var products = Integer("--products", "Products to add to the catalogue.", 50_000, min: 100, max: 1_000_000);
+        var feed = Integer("--feed", "Products in the stock feed.", 20_000, min: 100, max: 1_000_000);
+        var json = Json();
+        var command = new Command("products", "Loading a catalogue, and selling out during a feed. Its products stay.")
+        {
+            products, feed, json,
+        };
+        command.SetAction((parsed, cancellation) => RunAsync(
+            [
+                context => new ProductsBench(context.Client, context.Target, context.Instance).RunAsync(
+                    parsed.GetValue(products), parsed.GetValue(feed), context.Report, cancellation),
             ],
             parsed.GetValue(json),
             cancellation));
