@@ -14,7 +14,7 @@ namespace Ecom.Messaging;
 internal sealed class BulkPacer(
     Broker broker, Outbox outbox, OutboxMonitor monitor, IOptions<MessagingOptions> options, TimeProvider clock)
 {
-    private static readonly TimeSpan _pollInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan _pollInterval = TimeSpan.FromMilliseconds(100);
     private readonly ConcurrentDictionary<string, bool> _isIgnored = [];
 
     /// <summary>How long a queue is waited for although it gets no shorter.</summary>

@@ -214,7 +214,11 @@ internal sealed partial class OutboxRelay(
             new NpgsqlParameter<int> { TypedValue = limit },
             new NpgsqlParameter<long> { TypedValue = isBulk ? _firstBulk : 0 },
             new NpgsqlParameter<long> { TypedValue = isBulk ? long.MaxValue : _firstBulk - 1 });
-        batch.Add(HasBulk);
+        if (!isBulk)
+        {
+            batch.Add(HasBulk);
+        }
+
         var rows = new List<OutboxRow>();
         await using var reader = await batch.ExecuteReaderAsync(cancellation);
         await reader.NextResultAsync(cancellation);
@@ -230,9 +234,11 @@ internal sealed partial class OutboxRelay(
             });
         }
 
-        await reader.NextResultAsync(cancellation);
-        await reader.ReadAsync(cancellation);
-        if (reader.GetBoolean(0) && (!isBulk || rows.Count == limit))
+        var hasBulk = isBulk
+            ? rows.Count == limit
+            : await reader.NextResultAsync(cancellation)
+                && await reader.ReadAsync(cancellation) && reader.GetBoolean(0);
+        if (hasBulk)
         {
             _bulkSeen.Writer.TryWrite(true);
         }

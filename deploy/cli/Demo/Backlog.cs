@@ -12,6 +12,10 @@ internal sealed class Backlog(SystemClient client)
     private const int QuietReads = 3;
     private static readonly TimeSpan _interval = TimeSpan.FromMilliseconds(700);
 
+    // A reading asks the broker about every queue, which takes time from the messages that are waiting.
+    private const int ManyMessages = 2_000;
+    private static readonly TimeSpan _busyInterval = TimeSpan.FromSeconds(2);
+
     // A message is uncounted only briefly, while it moves from one place to the next.
     private static readonly TimeSpan _quietInterval = TimeSpan.FromMilliseconds(100);
 
@@ -40,13 +44,14 @@ internal sealed class Backlog(SystemClient client)
                 return;
             }
 
-            if (left > 0 && read % 8 == 0)
+            if (left > 0 && read % (left < ManyMessages ? 8 : 3) == 0)
             {
                 var delays = Services.Zip(health, Explain).OfType<string>();
                 report(string.Join(" · ", [$"{left:N0} messages are left to process", .. delays]));
             }
 
-            await Task.Delay(left == 0 ? _quietInterval : _interval, cancellation);
+            var pause = left == 0 ? _quietInterval : left < ManyMessages ? _interval : _busyInterval;
+            await Task.Delay(pause, cancellation);
         }
     }
 

@@ -18,6 +18,9 @@ internal sealed record PaymentMatch
     private static readonly TimeSpan _orderWindow = TimeSpan.FromDays(1);
     private static readonly TimeSpan _clockTolerance = TimeSpan.FromSeconds(2);
 
+    /// <summary>The index of the report among those that were looked up together.</summary>
+    public int Report { get; init; }
+
     public required string PaymentId { get; init; }
 
     public string[] OtherIds { get; init; } = [];

@@ -44,9 +44,12 @@ internal sealed class DecisionWriter(
         try
         {
             await decisions.LockAndLoadAsync(connection, round, cancellation);
-            foreach (var pending in round.Where(one => one.MayJoin))
+            PendingPayment[] reports = [.. round.Where(one => one.MayJoin)];
+            var joined = await PaymentIdStore.JoinAsync(
+                connection, Array.ConvertAll(reports, one => one.Payment), cancellation);
+            foreach (var (pending, paymentId) in reports.Zip(joined))
             {
-                pending.SameAs = await PaymentIdStore.JoinAsync(connection, pending.Payment, cancellation);
+                pending.SameAs = paymentId;
             }
 
             round = [.. round.Where(one => one.SameAs is null)];
