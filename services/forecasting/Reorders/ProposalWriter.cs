@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Inventory;
 using Ecom.Contracts.Forecasts;
-using Ecom.Forecasting.Api;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;

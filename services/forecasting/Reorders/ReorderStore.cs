@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Ecom.Forecasting.Api;
 using Ecom.Messaging;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;

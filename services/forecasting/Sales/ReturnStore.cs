@@ -1,4 +1,3 @@
-using Ecom.Forecasting.Api;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;

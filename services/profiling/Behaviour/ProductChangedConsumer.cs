@@ -8,6 +8,7 @@ namespace Ecom.Profiling.Behaviour;
 [Batched(InBundles = true)]
 internal sealed class ProductChangedConsumer(ProductStore products) : IConsumer<ProductChanged>
 {
-    public Task Consume(ConsumeContext<ProductChanged> context) =>
-        context.Message.IsStockOnly ? Task.CompletedTask : products.SaveAsync(context.Message, context.CancellationToken);
+    public Task Consume(ConsumeContext<ProductChanged> context) => context.Message.IsStockOnly
+        ? Task.CompletedTask
+        : products.SaveAsync(context.Message, context.CancellationToken);
 }
