@@ -13,7 +13,7 @@ internal sealed class TableChanges(JobWaker jobs)
     public const string Versions = """
         select table_name, sum(extract(epoch from changed_at))::text from table_changes group by table_name
         union all
-        select 'outbox', now()::text where (select min(position) from outbox) is not null
+        select 'outbox', now()::text where (select max(position) from outbox) is not null
         union all
         select 'leases', coalesce(string_agg(name, ',' order by name), '')
         from leases where owner <> @Instance and expires_at >= now()
