@@ -19,7 +19,7 @@ public sealed record CatalogueProduct
     [JsonPropertyName("names")]
     public IReadOnlyDictionary<string, string>? Names { get; init; }
 
-    /// <summary>"goods", which is the default, "tip", "shipping" or "fee".</summary>
+    /// <summary>"goods", which is the default, "gift_card", "tip", "shipping" or "fee".</summary>
     [JsonPropertyName("type")]
     public string? Type { get; init; }
 

@@ -5,6 +5,7 @@ using Ecom.Cli.Services;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
+using Ecom.Import.Tables;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
@@ -121,7 +122,15 @@ internal static class ImportCommand
             int? code;
             do
             {
-                code = await RunAsync(parsed, answers, cancellation);
+                try
+                {
+                    code = await RunAsync(parsed, answers, cancellation);
+                }
+                catch (SetupException error) when (ImportPrompts.CanPrompt && error.Prompts.Count > 0)
+                {
+                    ImportPrompts.Ask(error.Prompts, answers);
+                    code = null;
+                }
             }
             while (code is null);
 
@@ -139,37 +148,29 @@ internal static class ImportCommand
         var target = FindTarget(parsed, isDry);
         var shop = await ShopSettingsLookup.FindAsync(target, cancellation);
         var options = GetOptions(parsed) with { Answers = answers };
-        using var reader = new HistoryReader(
-            options.ToReadOptions(shop), CanPrompt ? question => answers[question.Id] = Prompt(question) : null);
+        using var reader = new HistoryReader(options.ToReadOptions(shop));
         var saved = target is null ? null
             : await target.TryGetAsync("v1/import-mappings", TimeSpan.FromSeconds(10), cancellation);
         var own = options.ParseMappings(saved.Deserialize<SavedMapping[]>(JsonSerializerOptions.Web) ?? []);
-        await Task.Run(() => Read(parsed, reader, own), cancellation);
-
         var folder = target?.GetStateFolder() ?? IngestionTarget.GetDefaultFolder();
         var import = isDry ? null : new ShopImport(target!, files, folder, TimeProvider.System);
         var now = TimeProvider.System.GetUtcNow();
         var trains = !parsed.GetValue(_noTraining);
-        using var history = reader.Build(
-            import?.EarlierShift ?? ShopImport.FindShift(reader, parsed.GetValue(_moveToPresent), now), now);
+        using var history = await Task.Run(() => Read(parsed, reader, own, import, now), cancellation);
         var report = ImportReport.Create(string.Join(", ", files.Select(Path.GetFileName)), history, shop.Currency);
-        foreach (var line in HistoryDisplay.Lines(history, report, shop).Concat(HistoryDisplay.ProofLines(report)))
-        {
-            Terminal.Write(line);
-        }
-
+        ImportPrompts.Write(HistoryDisplay.Lines(history, report, shop)
+            .Concat(HistoryDisplay.SampleLines(ReadingSample.Create(history, text => text)))
+            .Concat(HistoryDisplay.ProofLines(report)));
         var warnings = report.Proof?.Warnings ?? [];
-        if (CanPrompt && !parsed.GetValue(_yes) && warnings is not [])
+        ImportPrompts.Write(reader.OpenQuestions is []
+            ? warnings.SelectMany(warning => $"Warning: {Questions.Describe(warning)}".Split('\n'))
+            : ["These figures assume the suggested answers to the open questions."]);
+        if (ImportPrompts.CanPrompt && !parsed.GetValue(_yes) && ImportPrompts.Review(reader, warnings, answers))
         {
-            warnings.ToList().ForEach(warning => answers[warning.Id] = Prompt(warning));
             return null;
         }
 
-        foreach (var line in warnings.SelectMany(warning => $"Warning: {Questions.Describe(warning)}".Split('\n')))
-        {
-            Terminal.Write(ToPlainText(line));
-        }
-
+        reader.RequireAnswers();
         var isRefused = parsed.GetValue(_strict) && warnings is not [];
         if (isRefused)
         {
@@ -193,33 +194,26 @@ internal static class ImportCommand
         return (isDry || !report.DryRun) && report.IsGood && !isRefused ? 0 : 1;
     }
 
-    private static void Read(ParseResult parsed, HistoryReader reader, IReadOnlyList<Mapping> own)
+    private static History Read(
+        ParseResult parsed, HistoryReader reader, IReadOnlyList<Mapping> own, ShopImport? import, DateTimeOffset now)
     {
         try
         {
-            reader.Read(parsed.GetRequiredValue(_files), own, rows => Terminal.Write($"{rows:N0} rows read"));
-            reader.ResolveFormats();
+            return reader.Preview(
+                [.. parsed.GetRequiredValue(_files).Select(ByteSource.FromFile)], own,
+                rows => Terminal.Write($"{rows:N0} rows read"),
+                () => import?.EarlierShift ?? ShopImport.FindShift(reader, parsed.GetValue(_moveToPresent), now), now);
         }
         finally
         {
             // The proposal is needed most while questions are open.
-            foreach (var table in reader.Proposals.Where(table => !table.IsRecognised && table.Fields.Count > 0))
-            {
-                var columns = table.Columns.Where(column => column.Fields.Count > 0)
-                    .Select(column => $"{column.Name} → {string.Join(" and ", column.Fields)}");
-                Terminal.Write(ToPlainText($"{table.Table}: proposed mapping: {string.Join(", ", columns)}"));
-            }
-
+            ImportPrompts.Write(reader.Proposals.SelectMany(ImportPrompts.Describe));
             if (parsed.GetValue(_saveMap) is { } path && reader.Mappings.Count > 0)
             {
                 ImportFiles.Write(path, _saveMap.Name, () => MappingFile.Save(path, reader.Mappings));
             }
         }
     }
-
-    // Text from a file must not control the terminal.
-    private static string ToPlainText(string text) =>
-        string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
 
     private static void WriteFiles(ParseResult parsed, History history, ImportReport report, string folder)
     {
@@ -279,13 +273,6 @@ internal static class ImportCommand
 
         return answers;
     }
-
-    private static bool CanPrompt => AnsiConsole.Profile.Capabilities.Interactive && !Console.IsInputRedirected;
-
-    private static string Prompt(FormatPrompt request) => AnsiConsole.Prompt(new SelectionPrompt<string>()
-        .Title(Markup.Escape(ToPlainText(request.Text)))
-        .UseConverter(choice => Markup.Escape(ToPlainText(request.Labels.GetValueOrDefault(choice, choice))))
-        .AddChoices(request.Choices.OrderBy(choice => choice != request.Suggested)));
 
     // Scripts can confirm too: echo y | ./ecom import FILE.
     private static bool Confirm(string question)

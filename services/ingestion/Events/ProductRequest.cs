@@ -22,7 +22,7 @@ internal sealed record ProductRequest
     /// <summary>The name by language code, such as "de".</summary>
     public IReadOnlyDictionary<string, string>? Names { get; init; }
 
-    /// <summary>"goods", which is the default, "tip", "shipping" or "fee".</summary>
+    /// <summary>"goods", which is the default, "gift_card", "tip", "shipping" or "fee".</summary>
     public string? Type { get; init; }
 
     /// <summary>The id of the parent that this variant shares with its other sizes or colours.</summary>

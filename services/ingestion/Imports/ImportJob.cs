@@ -73,7 +73,7 @@ internal sealed partial class ImportJob(
         }
         catch (SetupException error)
         {
-            var preview = Previews.Create(reader, error.Prompts, []);
+            var preview = Previews.Create(reader, error.Prompts);
             return error.Prompts.Count > 0
                 ? new ImportOutcome(ImportStates.NeedsInput, preview)
                 : new ImportOutcome(ImportStates.Failed, preview, Error: error.Message);
@@ -98,9 +98,11 @@ internal sealed partial class ImportJob(
             cancellation,
             TaskCreationOptions.LongRunning,
             TaskScheduler.Default);
-        if (import.Options.Strict && history.Proof is { Warnings: [_, ..] warnings })
+        var questions = reader.OpenQuestions is [] && import.Options.Strict
+            ? history.Proof?.Warnings ?? [] : reader.OpenQuestions;
+        if (questions.Count > 0)
         {
-            return new ImportOutcome(ImportStates.NeedsInput, Previews.Create(reader, warnings, []), CreateReport());
+            return CreatePreview(ImportStates.NeedsInput);
         }
 
         history.Catalogue.StoredIds =
@@ -110,9 +112,7 @@ internal sealed partial class ImportJob(
             await rejected.ClearAsync(import, cancellation);
             await rejected.SaveRowsAsync(import, history, cancellation);
             await privacy.IndexAsync(import, history.Tables, cancellation);
-            var totals = CreateReport();
-            var preview = Previews.Create(reader, [], [.. HistoryDisplay.Lines(history, totals, settings)]);
-            return new ImportOutcome(ImportStates.Ready, preview, totals);
+            return CreatePreview(ImportStates.Ready);
         }
 
         var report = await writer.WriteAsync(import, history, CreateReport, cancellation);
@@ -125,18 +125,21 @@ internal sealed partial class ImportJob(
 
         return new ImportOutcome(ImportStates.Completed, Report: report);
 
+        ImportOutcome CreatePreview(string state)
+        {
+            var totals = CreateReport();
+            return new ImportOutcome(state, Previews.Create(reader, questions, history, totals, settings), totals);
+        }
+
         ImportReport CreateReport() =>
             ImportReport.Create(string.Join(", ", import.Files.Select(file => file.Name)), history, settings.Currency);
     }
 
     // Undated rows get the time of the upload, so that a resumed import produces the same events.
     private History Read(
-        ImportRow import, HistoryReader reader, IReadOnlyList<Mapping> own, CancellationToken cancellation)
-    {
-        reader.Read(uploads.GetFiles(import, cancellation), own, _ => cancellation.ThrowIfCancellationRequested());
-        reader.ResolveFormats();
-        return reader.Build(TimeSpan.FromDays(import.Options.ShiftDays), import.CreatedAt);
-    }
+        ImportRow import, HistoryReader reader, IReadOnlyList<Mapping> own, CancellationToken cancellation) =>
+        reader.Preview(uploads.GetFiles(import, cancellation), own, _ => cancellation.ThrowIfCancellationRequested(),
+            () => TimeSpan.FromDays(import.Options.ShiftDays), import.CreatedAt);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Import {Import} failed")]
     private partial void LogFailed(Exception error, Guid import);

@@ -10,16 +10,26 @@ internal static partial class Previews
 {
     private const int MaxExampleLength = 60;
 
+    public static ImportPreview Create(HistoryReader reader, IReadOnlyList<FormatPrompt> questions) =>
+        new([.. questions.Select(Mask)], [.. reader.Proposals.Select(Describe)], []);
+
     public static ImportPreview Create(
-        HistoryReader reader, IReadOnlyList<FormatPrompt> questions, IReadOnlyList<string> summary) =>
-        new([.. questions.Select(Mask)], [.. reader.Proposals.Select(Describe)], [.. summary.Select(MaskEmails)]);
+        HistoryReader reader, IReadOnlyList<FormatPrompt> questions, History history, ImportReport report,
+        ShopSettings shop) => Create(reader, questions) with
+        {
+            Summary = [.. HistoryDisplay.Lines(history, report, shop).Select(MaskEmails)],
+            Sample = ReadingSample.Create(history, MaskEmails),
+        };
 
     private static TablePreview Describe(MappingProposal table) => new(
         table.Table,
         table.Mapping.Holds.ToString().ToLowerInvariant(),
         table.IsRecognised ? table.Mapping.Title ?? table.Mapping.Name : null,
         [.. table.Columns.Select(Mask)],
-        table.Fields);
+        table.Fields)
+    {
+        Step = table.Step,
+    };
 
     private static FormatPrompt Mask(FormatPrompt question) => question with
     {

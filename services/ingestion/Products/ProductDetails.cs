@@ -38,12 +38,13 @@ internal static class ProductDetails
     private static string Type(Fields fields)
     {
         var type = fields.Text("type")?.ToLowerInvariant() ?? ProductTypes.Goods;
-        if (type is ProductTypes.Goods or ProductTypes.Tip or ProductTypes.Shipping or ProductTypes.Fee)
+        if (type is ProductTypes.Goods or ProductTypes.GiftCard or ProductTypes.Tip or ProductTypes.Shipping
+            or ProductTypes.Fee)
         {
             return type;
         }
 
-        fields.Fail(Reasons.ValueUnknown, "type", "goods, tip, shipping or fee");
+        fields.Fail(Reasons.ValueUnknown, "type", "goods, gift_card, tip, shipping or fee");
         return ProductTypes.Goods;
     }
 

@@ -35,7 +35,7 @@ internal sealed class ProductIndex
     public HashSet<string> FindIgnoringCase(IEnumerable<string> ids) => _products.Select(product => product.Key)
         .Intersect(ids, StringComparer.OrdinalIgnoreCase).ToHashSet(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Returns the type of a tip, a shipping charge or a fee, and null for other products.</summary>
+    /// <summary>Returns the type of a gift card, a tip, a shipping charge or a fee, and null for goods.</summary>
     public string? FindCharge(string id) => _products.GetValueOrDefault(id).Charge;
 
     /// <summary>Chooses between the two ids of an event. The SKU wins only if the catalogue supports that.</summary>

@@ -3,17 +3,37 @@ using Ecom.Import.Orders;
 
 namespace Ecom.Import.Inference;
 
-/// <summary>Finds quantities, prices and totals, and checks their names against the arithmetic of the rows.</summary>
+/// <summary>Prefills the quantity, the amount and what the amount is for, and applies the answers about them.</summary>
 internal static class AmountInference
 {
+    public const string AmountQuestion = "amount";
+    public const string ScopeQuestion = "amountPer";
+
     private const string Total = "total";
-    private const string AmountQuestion = "amount";
-    private const string PerUnitQuestion = "amountPer";
+    private const string Unit = "unit";
+    private const string Line = "line";
+    private const string Order = "order";
     private const double MinAgreement = 0.95;
     private const double Rounding = 0.011;
     private const double Tolerance = 0.0005;
     private const int MinEvidence = 5;
-    private const int MaxCandidates = 12;
+    private const int MinRepeats = 3;
+
+    private static readonly OrderedDictionary<string, string> _fields = new()
+    {
+        [Unit] = Targets.Price, [Line] = Targets.LinePrice, ["goods"] = "subtotal", [Order] = Total,
+    };
+
+    public static (string, string)[] Scopes { get; } =
+    [
+        (Unit, "One unit"), (Line, "All units in the row"), ("goods", "The order's goods"),
+        (Order, "The whole order, with shipping and tax"),
+    ];
+
+    /// <summary>Returns the column that gives the value of the goods, and what it is for.</summary>
+    public static (SampledColumn? Column, string Scope) GetAmount(MappingDraft draft) =>
+        _fields.Select(one => (Column: draft[one.Value], one.Key))
+            .FirstOrDefault(one => one.Column is not null, (null, Unit));
 
     /// <summary>Finds the total and discount of orders whose lines are in another of the parts.</summary>
     public static void FindOrderAmounts(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
@@ -25,16 +45,18 @@ internal static class AmountInference
         }
     }
 
-    /// <summary>Decides whether a line's price is for one unit, and whether it includes the discount.</summary>
+    /// <summary>Decides what the amount is for, and whether it includes the discount.</summary>
     public static void ResolvePrices(MappingDraft draft)
     {
-        if (draft[Total] is null || draft.Product is not null)
+        var hasLines = draft[Total] is null || draft.Product is not null;
+        if (hasLines && !draft.IsFixed)
         {
-            CheckPerUnit(draft);
-            if (!UseLineTotal(draft))
-            {
-                DiscountInference.Resolve(draft);
-            }
+            CheckScope(draft);
+        }
+
+        if (hasLines && (draft.IsFixed || !UseLineTotal(draft)))
+        {
+            DiscountInference.Resolve(draft);
         }
     }
 
@@ -49,8 +71,7 @@ internal static class AmountInference
         }
     }
 
-    public static bool VariesWithinOrders(MappingDraft draft, SampledColumn column) => draft.Sample
-        .GroupRows(draft[Targets.Order])
+    public static bool VariesWithinOrders(MappingDraft draft, SampledColumn column) => GetOrders(draft, column)
         .Any(rows => rows.Select(row => column.Numbers[row]).OfType<double>().Distinct().Count() > 1);
 
     public static double? GetQuantity(MappingDraft draft, int row) =>
@@ -74,7 +95,16 @@ internal static class AmountInference
         static bool IsSteady(double? ratio) => ratio is > 0.998 and < 1.002;
     }
 
-    public static bool IsAmountAnswered(MappingDraft draft) => draft.FindAnswer(AmountQuestion) is not null;
+    /// <summary>Returns whether the user has chosen the amount. An answer for all files may not fit a saved one.</summary>
+    public static bool IsAmountAnswered(MappingDraft draft) => draft.FindAnswer(AmountQuestion) is { } answer
+        && (!draft.IsFixed || draft.Sample.Columns.Any(column => column.Name == answer));
+
+    // The rows of each order that has several, without its later negative rows, which are refunds.
+    private static IEnumerable<int[]> GetOrders(MappingDraft draft, SampledColumn amount) =>
+        from rows in draft.Sample.GroupRows(draft[Targets.Order])
+        let times = rows.Where(row => amount.Numbers[row] > 0).Select(row => draft[Targets.Time]?.Values[row]).ToArray()
+        select Array.FindAll(rows, row => amount.Numbers[row] is not < 0 || times is []
+            || times.Contains(draft[Targets.Time]?.Values[row]));
 
     private static bool IsNear(double? one, double? other) =>
         one is { } a && other is { } b
@@ -95,32 +125,16 @@ internal static class AmountInference
             .Where(column => column.Filled.Length > 0).ToArray();
         var unknown = draft.Unused.Except(totals).Where(column => column.IsNumber && (column.Key == "count"
             || !column.Terms.Overlaps(["id", "discount", "other", "entity", "tax", "shipping", "rating"]))).ToArray();
-        var numbers = totals.Union(unknown).Take(MaxCandidates).ToArray();
-        var (count, price) = (
-            from pieces in draft[Targets.Quantity] is { } known ? [known] :
-                numbers.Where(one => one.IsInteger && one.Numbers.Sum() >= one.Filled.Length)
-            from each in draft[Targets.Price] is { } known ? [known] : numbers
-            where each != pieces && numbers.Except([each, pieces])
-                .Any(total => Agrees(total, row => pieces.Numbers[row] * each.Numbers[row]))
-            orderby pieces.Numbers.Average()
-            select (pieces, each)).FirstOrDefault();
-        count ??= draft.Find(Targets.Quantity, isLoose: true) ?? (draft.Lacks(Targets.Price) ? unknown : numbers)
-            .Where(one => one.MayBeCount).MinBy(one => one.Numbers.Average());
-        if (draft.Lacks(Targets.Quantity) && count is not null)
+        var count = draft.Find(Targets.Quantity, isLoose: true)
+            ?? (draft.Lacks(Targets.Price) ? unknown : totals.Union(unknown))
+                .Where(one => one.MayBeCount).MinBy(one => one.Numbers.Average());
+        if (draft.Lacks(Targets.Quantity) && count is not null && draft.Mapping.Packed?.Line is null)
         {
             draft.AskColumn(Targets.Quantity, count, hint: "Without one, each row is one piece.");
         }
 
         totals = [.. totals.Intersect(draft.Unused)];
-        if (IsAmountAnswered(draft))
-        {
-            draft.Set(Targets.LinePrice, null);
-            draft.Set("listPrice", null);
-            AskForAmount(draft, null, draft[Targets.Price] ?? price ?? draft.Find(Targets.Price, isLoose: true));
-            return;
-        }
-
-        if ((draft[Targets.Price] ?? draft[Targets.LinePrice] ?? draft[Total]) is not null)
+        if (IsAmountAnswered(draft) || GetAmount(draft).Column is not null)
         {
             return;
         }
@@ -141,9 +155,9 @@ internal static class AmountInference
         }
         else if (totals.Length > 0 || draft.Product is null || (!hasPriceList && unknown.Intersect(draft.Unused).Any()))
         {
-            price ??= draft.Find(Targets.Price, isLoose: true);
-            AskForAmount(draft, totals.FirstOrDefault() ?? price ?? draft.Find(Targets.LinePrice, isLoose: true)
-                ?? unknown.Intersect(draft.Unused).OrderBy(one => one.IsInteger).FirstOrDefault(), price);
+            AskForAmount(draft, totals.FirstOrDefault() ?? draft.Find(Targets.Price, isLoose: true)
+                ?? draft.Find(Targets.LinePrice, isLoose: true)
+                ?? unknown.Intersect(draft.Unused).OrderBy(one => one.IsInteger).FirstOrDefault());
         }
         else
         {
@@ -152,25 +166,60 @@ internal static class AmountInference
         }
     }
 
-    private static void AskForAmount(MappingDraft draft, SampledColumn? suggested, SampledColumn? price)
+    public static void AskForAmount(MappingDraft draft, SampledColumn? suggested)
     {
-        var columns = draft.Unused.Append(draft[Targets.Price]).OfType<SampledColumn>()
-            .Where(one => one.IsNumber && (one.Suits(Targets.Price) || one == suggested || IsAmountAnswered(draft)))
+        var isAnswered = IsAmountAnswered(draft);
+        var columns = (isAnswered ? draft.Sample.Columns : draft.Unused.Append(draft[Targets.Price]))
+            .OfType<SampledColumn>()
+            .Where(one => one.IsNumber && (isAnswered || one.Suits(Targets.Price) || one == suggested))
             .OrderBy(one => one != suggested).ToArray();
         var answer = draft.Ask(AmountQuestion, "Which column says what the customer paid for the goods?",
             suggested?.Name,
             [.. columns.Select(one => (one.Name, MappingDraft.Describe(one))),
                 (MappingProposal.NoColumn, "None of them")]);
-        if (Array.Find(columns, one => one.Name == answer) is not { } column)
+        var column = Array.Find(columns, one => one.Name == answer);
+        var isPrice = column is not null && (column == draft[Targets.Price] || IsUnitPrice(draft, column));
+        foreach (var target in (string[])[Targets.Price, Targets.LinePrice, "listPrice"])
         {
-            draft.Set(Targets.Price, null);
+            draft.Set(target, null);
+        }
+
+        if (column is null)
+        {
             return;
         }
 
-        var isPerUnit = column == price || (FieldNames.Rank(column, Targets.LinePrice) is null
-            && draft[Targets.Quantity] is not null && AskIsPerUnit(draft, column));
-        draft.Set(Targets.Price, null);
-        draft.Set(isPerUnit ? Targets.Price : IsOrderTotal(draft, column) ? Total : Targets.LinePrice, column);
+        var named = isPrice && draft.Mapping.Packed is null ? Unit : IsOrderTotal(draft, column) ? Order : Line;
+        var isClear = isPrice || draft[Targets.Quantity] is null || FieldNames.Rank(column, Targets.LinePrice) >= 0;
+        if (isAnswered && isClear && draft.FindAnswer(ScopeQuestion) is null)
+        {
+            SetAmount(draft, column, named);
+            return;
+        }
+
+        var likely = named == Order ? Order : FindScope(draft, column, 1) ?? (isClear ? named : null);
+        draft.Settle(SetAmount(draft, column, AskForScope(draft, column, likely)));
+    }
+
+    private static bool IsUnitPrice(MappingDraft draft, SampledColumn column) =>
+        draft.Find(Targets.Price, isLoose: true) == column || (draft[Targets.Quantity] is { } quantity
+            && draft.Sample.Columns.Except([column, quantity])
+                .Any(total => total.IsNumber && Agrees(total, row => column.Numbers[row] * quantity.Numbers[row])));
+
+    private static string AskForScope(MappingDraft draft, SampledColumn column, string? suggested) =>
+        draft.Ask(ScopeQuestion, $"What is the amount in {column.Name} for?", suggested, Scopes) ?? Line;
+
+    // Returns the field. An order's amount that its rows repeat counts once, even if it was given as that of a line.
+    private static string SetAmount(MappingDraft draft, SampledColumn column, string scope)
+    {
+        var field = _fields[scope == Line && IsRepeated(draft, column) ? Order : scope];
+        foreach (var other in draft.GetFields(column).Where(ColumnRoles.IsAmount).Append("subtotal"))
+        {
+            draft.Replace(other, null);
+        }
+
+        draft.Replace(field, column);
+        return field;
     }
 
     // Some marketplaces report what was paid after refunds, which must not be taken off again.
@@ -181,14 +230,22 @@ internal static class AmountInference
                 before, row => paid.Numbers[row] + refunded.Numbers[row], row => refunded.Numbers[row] > 0)))
         {
             draft.Set("refunded", null);
-            draft.Explained.Add(refunded);
             draft.Notes.Add($"{refunded.Name} is already taken off {paid.Name}.");
         }
     }
 
-    private static bool IsOrderTotal(MappingDraft draft, SampledColumn column) =>
-        !VariesWithinOrders(draft, column) && draft.Sample.GroupRows(draft[Targets.Order])
-            .Any(rows => rows.DistinctBy(row => draft.Product?.Values[row]).Count() > 1);
+    private static bool IsOrderTotal(MappingDraft draft, SampledColumn column) => !VariesWithinOrders(draft, column)
+        && (draft.Mapping.Packed is not null || GetBaskets(draft, column).Any());
+
+    private static IEnumerable<int[]> GetBaskets(MappingDraft draft, SampledColumn amount) =>
+        GetOrders(draft, amount).Where(rows => rows.DistinctBy(row => draft.Product?.Values[row]).Count() > 1);
+
+    // The lines of a few orders can cost the same by chance, but then each product has a price of its own.
+    private static bool IsRepeated(MappingDraft draft, SampledColumn column) => IsOrderTotal(draft, column)
+        && (draft.Mapping.Packed is not null
+            || (GetBaskets(draft, column).DistinctBy(rows => column.Numbers[rows[0]]).Count() >= MinRepeats
+                && draft.Sample.GroupRows(draft.Product).Any(rows => rows.GroupBy(row => GetQuantity(draft, row))
+                    .Any(same => same.DistinctBy(row => column.Numbers[row]).Count() > 1))));
 
     // An order's total counts once, but the amounts of its lines add up.
     public static void ResolveWithoutProducts(MappingDraft draft)
@@ -204,31 +261,43 @@ internal static class AmountInference
             draft.Move(Targets.LinePrice, Total);
         }
 
-        if (draft[Total] is null)
+        if (draft[Total] is null || draft[Targets.Quantity] is not null)
         {
             draft.SetAlways(Targets.Product, OrderEvents.UnnamedGoods);
         }
     }
 
-    public static bool? IsPerUnit(MappingDraft draft, SampledColumn column, int evidence = MinEvidence) =>
-        IsSteadier(draft, row => column.Numbers[row], row => column.Numbers[row] / GetQuantity(draft, row), evidence);
+    private static string? FindScope(MappingDraft draft, SampledColumn column, int evidence) =>
+        IsSteadier(draft, row => column.Numbers[row], row => column.Numbers[row] / GetQuantity(draft, row), evidence)
+            switch { true => Unit, false => Line, null => null };
 
-    private static void CheckPerUnit(MappingDraft draft)
+    // If the values contradict the name, the user decides.
+    private static void CheckScope(MappingDraft draft)
     {
-        var (from, to) = draft.Lacks(Targets.Price)
-            ? (Targets.LinePrice, Targets.Price) : (Targets.Price, Targets.LinePrice);
-        // If the values contradict the name, the user decides.
-        if (draft[from] is { } column && draft.Lacks(to) && !draft.IsAnswered(from)
-            && (draft.FindAnswer(PerUnitQuestion) is not null || IsPerUnit(draft, column) == (to == Targets.Price)))
+        var (amount, scope) = GetAmount(draft);
+        var other = scope == Unit ? Line : Unit;
+        if (amount is not { } column || scope is not (Unit or Line) || draft.IsAnswered(_fields[scope])
+            || !draft.Lacks(_fields[other]))
         {
-            draft.Move(from, AskIsPerUnit(draft, column) ? Targets.Price : Targets.LinePrice);
+            return;
+        }
+
+        if (draft.FindAnswer(ScopeQuestion) is not null || FindScope(draft, column, MinEvidence) == other)
+        {
+            SetAmount(draft, column, AskForScope(draft, column, other));
+        }
+        else if (IsRepeated(draft, column) && !IsAmountAnswered(draft))
+        {
+            draft.Fill(Total, column);
+            draft.Set(_fields[scope], null);
+            draft.Notes.Add($"{column.Name} is the amount of the whole order, so it counts once.");
+        }
+        else if (FindScope(draft, column, 1) == other && !ColumnRoles.IsAnswered(draft, column))
+        {
+            var behaviour = other == Line ? "grows" : "does not grow";
+            draft.Warn(ScopeQuestion, $"{column.Name} {behaviour} with the quantity. What is it for?", Scopes);
         }
     }
-
-    private static bool AskIsPerUnit(MappingDraft draft, SampledColumn column) => draft.Ask(
-        PerUnitQuestion, $"Is {column.Name} the price of one piece, or of all pieces in the row?",
-        IsPerUnit(draft, column) switch { true => "unit", false => "line", null => null },
-        ("unit", "One piece"), ("line", "All pieces in the row")) == "unit";
 
     // Compares the unit price with the totals. Returns whether a total that includes the discount replaces both.
     private static bool UseLineTotal(MappingDraft draft)
@@ -258,10 +327,14 @@ internal static class AmountInference
 
         var charges =
             draft.Sample.Columns.Where(one => one.Terms.Overlaps(["tax", "shipping"]) && one.IsNumber).ToArray();
-        if (draft.Recognised is null && totals is [var best, ..] && !reduced.Append(Gross).Any(one => Agrees(best, one)
+        if (draft.Recognised is null && !IsAmountAnswered(draft) && totals is [var best, ..] && !reduced.Append(Gross).Any(one => Agrees(best, one)
             || Agrees(best, row => one(row) + charges.Sum(charge => charge.Numbers[row]))))
         {
-            AskForAmount(draft, best, price);
+            AskForAmount(draft, best);
+        }
+        else if (draft.Recognised is null)
+        {
+            draft.Fill(Total, MappingDraft.Match(draft.Unused, Total).FirstOrDefault(one => IsOrderTotal(draft, one)));
         }
 
         return false;

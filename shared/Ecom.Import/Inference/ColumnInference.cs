@@ -87,10 +87,6 @@ internal static class ColumnInference
         }
     }
 
-    /// <summary>Returns an unread column that may identify the buyers.</summary>
-    public static SampledColumn? FindCustomer(MappingDraft draft) =>
-        FindPerson(draft) ?? FindIds(draft).FirstOrDefault(one => one.IsUnknown && one.Terms.Contains("id"));
-
     // Ids in files that a preset recognises stay as they are, because earlier imports have stored them.
     private static string GetFields(MappingDraft draft) => draft.Kind switch
     {
@@ -164,8 +160,9 @@ internal static class ColumnInference
                 ?? FindRelated(draft, Targets.Order)
                 ?? FindIds(draft).FirstOrDefault(column => HasOneTimeEach(draft, column)),
             "Without one, the rows of one customer at one time are an order.", needsSuggestion: true);
-        var (person, product) =
-            (FindPerson(draft), draft.Find(Targets.Product, true) ?? draft.Find(Targets.Name, true));
+        var person = FindPerson(draft);
+        var product = draft.Unused.FirstOrDefault(Baskets.HasCounts)
+            ?? draft.Find(Targets.Product, true) ?? draft.Find(Targets.Name, true);
         if (draft[Targets.Time] is not null && parts.All(part => part.Lacks(Targets.Customer, Targets.Email)))
         {
             draft.Fill(Targets.Email, person?.Mostly(CellValues.IsEmail) == true ? person : null);

@@ -8,13 +8,11 @@ internal static class ColumnRoles
 {
     public const string Prefix = "role.";
     public const string Keep = "keep";
-    public const string Unused = "none";
-    public const string Shipping = "shipping";
-    public const string Tax = "tax";
-    public const string Total = "total";
-    public const string Subtotal = "subtotal";
-    public const string Refunded = "refunded";
-    public const string Refund = "refund";
+
+    private const string Unused = "none";
+    private const string Shipping = "shipping";
+    private const string Tax = "tax";
+    private const string Refund = "refund";
 
     private static readonly Dictionary<string, string> _perLine = new()
     {
@@ -22,30 +20,13 @@ internal static class ColumnRoles
         [OptionalFields.Tax] = "includedLineTax",
     };
 
-    public static OrderedDictionary<string, string> Labels { get; } = new()
-    {
-        [Targets.Order] = "The order number",
-        [Targets.Customer] = "The customer",
-        [Targets.Currency] = "The currency",
-        [Targets.Quantity] = "The number of units",
-        [Targets.Returned] = "The number of returned units",
-        [Targets.Price] = "The price of one unit",
-        [Targets.LinePrice] = "The amount for all goods in the row",
-        [Subtotal] = "The goods of the whole order, after discounts",
-        [Targets.Discount] = "A discount that is still to be taken off",
-        [Targets.DiscountPercent] = "A discount in percent",
-        [Shipping] = "Shipping that the buyer paid",
-        [Tax] = "Tax that is added to the prices",
-        [OptionalFields.Tax] = "Tax that the prices include",
-        ["fee"] = "A fee that the buyer paid",
-        [Total] = "The order's total, with shipping and tax",
-        [Refunded] = "Money that was paid back",
-        [Targets.Status] = "The order's status",
-        [Targets.Cancelled] = "It marks the rows that are no sales",
-        [Refund] = "It marks the sales that were refunded",
-        [Unused] = "Something else, so don't read it",
-        [Keep] = "Leave it as it is",
-    };
+    // In the order in which they are applied.
+    private static readonly string[] _roles = NameTerms.SplitWords(
+        "order customer currency quantity returned price linePrice subtotal discount lineDiscountPercent shipping tax "
+        + "includedTax fee total refunded status cancelled refund none keep");
+
+    public static bool IsAnswered(MappingDraft draft, SampledColumn column) =>
+        draft.FindAnswer(Prefix + column.Name) is not null;
 
     public static bool IsAmount(string target) =>
         Targets.IsNumber(target) || target is OptionalFields.Tax or OptionalFields.Shipping or "includedLineTax";
@@ -54,11 +35,11 @@ internal static class ColumnRoles
     {
         var answers = (
             from column in draft.Kind == RecordKind.Orders ? draft.Sample.Columns : []
-            where draft.FindAnswer(Prefix + column.Name) is not null
+            where IsAnswered(draft, column)
             let role = draft.Ask(Prefix + column.Name, $"What does {column.Name} hold?", null,
-                [.. Labels.Select(label => (label.Key, label.Value))])
+                [.. _roles.Select(one => (one, one))])
             where role is not (null or Keep)
-            orderby Labels.IndexOf(role)
+            orderby Array.IndexOf(_roles, role)
             select (column, role)).ToArray();
         foreach (var target in answers.SelectMany(one => draft.GetFields(one.column)).Where(IsAmount))
         {

@@ -5,7 +5,8 @@ namespace Ecom.Import.Inference;
 /// <summary>Decides whether a discount is a share, a percentage or an amount, and whether prices include it.</summary>
 internal static class DiscountInference
 {
-    private const string QuestionId = "discount";
+    public const string QuestionId = "discount";
+
     private const string LineDiscount = "lineDiscount";
     private const string Share = "share";
     private const string Percent = "percent";
@@ -16,22 +17,41 @@ internal static class DiscountInference
     private const int MaxValues = 200;
     private const int MinRowsPerRate = 5;
 
-    private static readonly string[] _targets = [Targets.Discount, Targets.DiscountPercent, LineDiscount];
+    public static string[] Fields { get; } = [Targets.Discount, Targets.DiscountPercent, LineDiscount];
+
+    public static (string, string)[] Meanings { get; } =
+    [
+        (Share, "A share of the price: 0.2 is 20% off"), (Percent, "A percentage: 20 is 20% off"),
+        (OfLine, "An amount off the line"), (OfOrder, "An amount off the whole order"),
+        (Included, "Already taken off the prices"),
+    ];
+
+    /// <summary>Returns the column of discounts and how it is read.</summary>
+    public static (SampledColumn? Column, string Meaning) GetDiscount(MappingDraft draft) =>
+        draft[Targets.DiscountPercent] is { } rate
+            ? (rate, draft.Mapping.Scale.ContainsKey(Targets.DiscountPercent) ? Share : Percent)
+        : draft[LineDiscount] is { } ofLine ? (ofLine, OfLine)
+        : draft.IncludedDiscount is { } included ? (included, Included)
+        : (draft[Targets.Discount], OfOrder);
 
     public static SampledColumn? FindColumn(MappingDraft draft) =>
-        _targets.Select(target => draft[target]).FirstOrDefault(column => column is not null)
+        Fields.Select(target => draft[target]).FirstOrDefault(column => column is not null)
         ?? draft.Find(Targets.Discount) ?? draft.Find(Targets.Discount, isLoose: true);
 
     public static void MarkIncluded(MappingDraft draft, SampledColumn discount, SampledColumn? amount)
     {
-        Array.ForEach(_targets, target => draft.Set(target, null));
-        draft.Explained.Add(discount);
+        Array.ForEach(Fields, target => draft.Set(target, null));
+        draft.IncludedDiscount = discount;
         draft.Notes.Add($"{discount.Name} is already taken off {amount?.Name ?? "the prices"}.");
     }
 
     public static void Resolve(MappingDraft draft)
     {
-        if (FindColumn(draft) is not { } column || _targets.Any(draft.IsAnswered))
+        // A column that the user chose is read as its field says, unless the user also says what it means.
+        var isAnswered = draft.FindAnswer(QuestionId) is not null;
+        var column = Array.Find(Fields, draft.IsAnswered) is not { } chosen ? FindColumn(draft)
+            : isAnswered ? draft[chosen] : null;
+        if (column is null || (draft.IsFixed && !isAnswered))
         {
             return;
         }
@@ -53,7 +73,6 @@ internal static class DiscountInference
             : isRate || (!isAmount && LooksLikePercent(column, values)) ? Percent
             : draft.Product is not null && MayBePerLine() ? OfLine
             : OfOrder;
-        var isAnswered = draft.FindAnswer(QuestionId) is not null;
         if (!isAnswered && (values.Length == 0 || IsReadByPreset(draft, column, likely, isRate)))
         {
             return;
@@ -69,9 +88,7 @@ internal static class DiscountInference
         var suggested = mayBeIncluded ? Included : likely;
         Apply(draft, column, amount, hasSign, isClear && !isAnswered ? suggested : draft.Ask(QuestionId,
             $"The column {column.Name} has values such as {texts.FirstOrDefault(IsNotZero)}. What are they?", suggested,
-            (Share, "A share of the price: 0.2 is 20% off"), (Percent, "A percentage: 20 is 20% off"),
-            (OfLine, "An amount off the line"), (OfOrder, "An amount off the whole order"),
-            (Included, "A discount that is already taken off the prices")));
+            Meanings));
     }
 
     private static bool IsNotZero(string text) => text.AsSpan().ContainsAnyInRange('1', '9');
@@ -103,7 +120,7 @@ internal static class DiscountInference
     private static void Apply(
         MappingDraft draft, SampledColumn column, SampledColumn? amount, bool hasSign, string? meaning)
     {
-        Array.ForEach(_targets, target => draft.Set(target, null));
+        Array.ForEach(Fields, target => draft.Replace(target, null));
         if (meaning == Included)
         {
             MarkIncluded(draft, column, amount);

@@ -14,7 +14,7 @@ internal enum Guess
     Layout,
 }
 
-/// <summary>The steps from any first guess to the mapping that is read, and then checked by the proof.</summary>
+/// <summary>The steps from any first guess to the mapping that is read.</summary>
 internal static class DraftSteps
 {
     /// <param name="draft">The table.</param>
@@ -22,12 +22,15 @@ internal static class DraftSteps
     /// <param name="hasPriceList">Whether a table of products has prices.</param>
     public static void Run(MappingDraft draft, MappingDraft[] parts, bool hasPriceList)
     {
+        // A saved mapping takes the same answers as the table that it was saved for.
+        Guess? lastGuess = draft.Mapping.IsCommon ? null : Guess.Layout;
         Step[] steps = draft.Kind switch
         {
             RecordKind.Orders when !draft.IsReturns =>
             [
                 new(() => UnreadColumns.AskForStore(draft, parts), Guess.Layout),
                 new(() => UnreadColumns.FindProductNames(draft), Guess.Layout),
+                new(() => Baskets.Detect(draft, parts), lastGuess),
                 new(() => UnreadColumns.AskMeanings(draft), Guess.Names),
                 .. GetAmountSteps(draft, parts, hasPriceList),
                 new(() => AmountInference.AddShipping(draft, parts), Guess.Names),
@@ -35,6 +38,7 @@ internal static class DraftSteps
                 new(() => WordInference.ResolveStatuses(draft)),
                 new(() => WordInference.FindReturnFlag(draft), Guess.Layout),
                 new(() => UnreadColumns.AskForUnpaid(draft, parts), Guess.Names),
+                new(() => WordInference.CheckMissingStatus(draft), Guess.Layout),
             ],
             RecordKind.Products =>
             [
@@ -60,13 +64,20 @@ internal static class DraftSteps
             return [new(() => AmountInference.FindOrderAmounts(draft, parts), Guess.Layout)];
         }
 
-        var knowsAmounts = AmountInference.IsAmountAnswered(draft) ? Guess.Layout : Guess.Names;
+        if (!draft.Mapping.IsCommon)
+        {
+            return [];
+        }
+
+        var isAnswered = AmountInference.IsAmountAnswered(draft);
+        Guess? knowsAmounts = isAnswered ? null : Guess.Names;
         return
         [
-            new(() => AmountInference.FindAmounts(draft, hasPriceList), knowsAmounts),
+            new(() => AmountInference.FindAmounts(draft, hasPriceList), Guess.Names),
+            new(() => AmountInference.AskForAmount(draft, null), isAnswered ? null : Guess.Nothing),
             new(() => AmountInference.CheckRefunds(draft), knowsAmounts),
-            new(() => AmountInference.ResolveWithoutProducts(draft), Guess.Names),
-            new(() => AmountInference.ResolvePrices(draft), Guess.Layout),
+            new(() => AmountInference.ResolveWithoutProducts(draft), isAnswered ? null : Guess.Layout),
+            new(() => AmountInference.ResolvePrices(draft)),
         ];
     }
 

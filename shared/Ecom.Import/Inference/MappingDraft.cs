@@ -22,6 +22,9 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     /// <summary>Whether only the user's answers change the mapping.</summary>
     public bool IsFixed => Guess == Guess.Layout;
 
+    /// <summary>Whether a preset knows this very layout.</summary>
+    public bool IsKnownExport => IsFixed && MappingFile.Presets.Any(preset => ReferenceEquals(preset, Recognised));
+
     /// <summary>What the table holds; null while that is unknown.</summary>
     public RecordKind? Kind { get; private set; }
 
@@ -36,8 +39,8 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     /// <summary>Open questions that don't stop the import.</summary>
     public List<FormatPrompt> Warnings { get; } = [];
 
-    /// <summary>The unread columns whose amounts are already part of another column.</summary>
-    public HashSet<SampledColumn> Explained { get; } = [];
+    /// <summary>A column of discounts that is not read, because the amounts are already reduced.</summary>
+    public SampledColumn? IncludedDiscount { get; set; }
 
     /// <summary>The columns that no field reads.</summary>
     public IEnumerable<SampledColumn> Unused => sample.Columns.Except(Used.SelectMany(one => one.Parts.Append(one)));
@@ -83,7 +86,7 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
             AskColumn(target, null, isOptional: target != Targets.Time || Kind != RecordKind.Events);
             _answered.Add(target);
             foreach (var other in _assigned.Keys
-                .Where(one => Targets.IsNumber(one) && this[one] == this[target]).ToArray())
+                .Where(one => ColumnRoles.IsAmount(one) && this[one] == this[target]).ToArray())
             {
                 Set(other, null);
             }
@@ -103,6 +106,14 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
 
     /// <summary>Returns what follows a prefix in the ids of the answers about this table.</summary>
     public string[] FindAnswerIds(string prefix) => questions.FindIds(Name, prefix);
+
+    /// <summary>Keeps inference from changing a field.</summary>
+    public void Settle(string target) => _answered.Add(target);
+
+    /// <summary>Returns the columns that a field can be read from, the likely ones first.</summary>
+    public IEnumerable<SampledColumn> GetChoices(string target) => sample.Columns.Union(Used)
+        .Where(column => column == this[target] || column.Allows(target) || (column.Filled is [] && !sample.IsComplete))
+        .OrderBy(column => FieldNames.Rank(column, target, isLoose: true) is null);
 
     public bool IsAnswered(string target) => _answered.Contains(target);
 
@@ -190,15 +201,21 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     public string? Ask(string id, string text, string? suggested, params (string Choice, string Label)[] choices) =>
         questions.Ask(Name, FormatPrompt.Create(id, text, choices) with { Suggested = suggested }) ?? suggested;
 
-    /// <summary>Adds a warning, unless it is answered or was added before.</summary>
-    public void Warn(string id, string text, string? suggested, params (string Choice, string Label)[] choices)
+    /// <summary>Adds a warning, unless it is answered or was added before. It never suggests an answer.</summary>
+    public void Warn(string id, string text, params (string Choice, string Label)[] choices)
     {
         var question = FormatPrompt.Create(Questions.GetId(Name, id), $"{Name}: {text}", choices);
         if (FindAnswer(id) is null && !Warnings.Exists(other => other.Id == question.Id))
         {
-            Warnings.Add(question with { Suggested = suggested });
+            Warnings.Add(question);
         }
     }
+
+    /// <summary>Adds a warning that asks which column holds a field.</summary>
+    public void WarnAboutColumn(string target, string text) => Warn(
+        MappingProposal.GetQuestionId(target),
+        $"{text} Which column holds the {FieldLabels.Get(target).ToLowerInvariant()}?",
+        [.. GetChoices(target).Select(one => (one.Name, Describe(one))), (MappingProposal.NoColumn, "None of them")]);
 
     /// <summary>Asks which column holds a field, and assigns it.</summary>
     public void AskColumn(string target, SampledColumn? suggested, bool isOptional = true, string hint = "")
@@ -215,7 +232,8 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
         Set(target, columns.Concat(sample.Columns).FirstOrDefault(column => column.Name == answer));
     }
 
-    public static string Describe(SampledColumn column) => $"{column.Name} ({string.Join(", ", column.Examples)})";
+    public static string Describe(SampledColumn column) => column.Terms.Contains("phone") ? column.Name
+        : $"{column.Name} ({string.Join(", ", column.Examples)})";
 
     public MappingProposal ToProposal() => new(Name, Mapping, ReferenceEquals(Mapping, Recognised),
     [
@@ -226,9 +244,9 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     {
         Choices = (
             from target in FieldLabels.GetFields(Mapping.Holds)
-            from column in sample.Columns.Union(Used)
-            where column == this[target] || column.Allows(target) || (column.Filled is [] && !sample.IsComplete)
+            from column in GetChoices(target)
             select (target, column.Name)).ToLookup(one => one.target, one => one.Name),
+        Step = ColumnStep.Create(this),
     };
 
     private SampledColumn[] FindJoined(string? answer)

@@ -61,14 +61,18 @@ internal sealed class MappingInference
     public IReadOnlyList<MappedTable> CreateTables()
     {
         var skipped = _tables.Where(one => one.Draft is { Kind: RecordKind.Other, IsLookup: false })
-            .Select(one => $"{one.Table.Name} is not imported.").ToArray();
+            .Select(one => $"{one.Table.Name} is not imported. {one.Draft.Mapping.Advice}".TrimEnd()).ToArray();
         var read = _tables.FindAll(one => one.Draft.Kind != RecordKind.Other);
+        if (read.Count == 0 && _drafts.Find(draft => draft.Mapping.Advice is not null) is { } unusable)
+        {
+            throw new SetupException($"{unusable.Name}: {unusable.Mapping.Advice}");
+        }
+
         return read.Count == 0
             ? throw new SetupException($"{_tables[0].Table.Name}: there is no table of orders, products, customers, "
                 + "payments or behaviour. If there is, say which with an answer such as holds=orders.")
             : [.. read.Select((one, number) => new MappedTable(one.Table, one.Draft.Mapping, one.HeaderRow, number)
             {
-                LastSampledLine = one.Table == one.Draft.Sample.Table ? one.Draft.Sample.Lines.LastOrDefault() : 0,
                 Notes =
                 [
                     .. one.Table == one.Draft.Sample.Table ? one.Draft.Notes.Distinct() : [],
@@ -110,7 +114,10 @@ internal sealed class MappingInference
     private static void RequireColumns(Table table)
     {
         var rows = table.Head.Select(row => Array.FindAll(row, cell => cell.Length > 0)).Where(row => row is not []);
-        var joined = rows.Count(row => row is [var only] && ",;\t".Any(sign => only.Count(sign) >= MaxShortHeader));
+
+        // It still splits a row where a value has its own separator, but most values stay in the first cell.
+        var joined = rows.Count(
+            row => ",;\t".Any(sign => row[0].Count(sign) >= MaxShortHeader * Math.Pow(row.Length, row.Length)));
         if (joined * 2 > rows.Count())
         {
             throw new SetupException($"{table.Name}: each row is in one cell. A spreadsheet does this when it opens "

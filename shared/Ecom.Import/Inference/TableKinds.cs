@@ -42,7 +42,8 @@ internal static class TableKinds
     {
         var columns = draft.Sample.Columns;
         var mayBePriceList = Has(draft.Sample, Targets.Price) && !Has(draft.Sample, Targets.Quantity, Targets.Customer);
-        var suggested = mayBePriceList || !columns.Any(column => column.IsTime) ? null
+        var suggested = !columns.Any(column => column.IsTime) ? (Has(draft.Sample, Targets.Price) ? "products" : null)
+            : mayBePriceList ? null
             : Has(draft.Sample, "rating") || Has(draft.Sample, Targets.Event) ? "events" : "orders";
         Ask(draft, "This is no known export. What are its rows?", suggested);
     }

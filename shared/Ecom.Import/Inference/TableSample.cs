@@ -6,10 +6,11 @@ namespace Ecom.Import.Inference;
 /// <summary>The first rows of a table, by column.</summary>
 internal sealed class TableSample
 {
+    public const int MaxValueLength = 120;
+
     private const int MaxRows = 3000;
     private const int MaxCells = 60_000;
     private const int MaxColumns = 1000;
-    private const int MaxValueLength = 120;
 
     public TableSample(Table table, int headerRow)
     {
@@ -17,9 +18,7 @@ internal sealed class TableSample
         var width = Math.Min(Header.Length, MaxColumns);
         var limit = Math.Min(MaxRows, MaxCells / Math.Max(1, width));
         var rows = ReadRows((table, headerRow)).Take(limit)
-            .Select(row => (row.Line, Cells: Enumerable.Range(0, width).Select(at => GetCell(row, at)).ToArray()))
-            .ToArray();
-        Lines = Array.ConvertAll(rows, row => row.Line);
+            .Select(row => Enumerable.Range(0, width).Select(at => GetCell(row, at)).ToArray()).ToArray();
         (RowCount, IsComplete) = (rows.Length, rows.Length < limit);
         var names = new HashSet<string> { "" };
         Columns =
@@ -31,7 +30,7 @@ internal sealed class TableSample
                select new SampledColumn(
                    column.Index,
                    isUsable ? column.Item : TableHeader.GetNumberedName(column.Index),
-                   Array.ConvertAll(rows, row => row.Cells[column.Index])),
+                   Array.ConvertAll(rows, row => row[column.Index])),
         ];
     }
 
@@ -42,9 +41,6 @@ internal sealed class TableSample
     public string[] Header { get; }
 
     public IReadOnlyList<SampledColumn> Columns { get; }
-
-    /// <summary>The line of each row in its file.</summary>
-    public int[] Lines { get; }
 
     public int RowCount { get; }
 

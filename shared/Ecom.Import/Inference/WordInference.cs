@@ -139,7 +139,7 @@ internal static class WordInference
         foreach (var word in unknown.Where(word => isOnlyStatus && words.Translate(word) is not null
             && !draft.Mapping.Extract.ContainsKey(target) && !word.Contains(':')).Distinct().Take(MaxWarnings))
         {
-            draft.Warn($"{target}.{word}", $"'{word}' in {column.Name} is unknown. What does it mean?", null, _states);
+            draft.Warn($"{target}.{word}", $"'{word}' in {column.Name} is unknown. What does it mean?", _states);
         }
 
         bool IsUnknown(string word) => !IsStatus(words.Translate(word));
@@ -177,6 +177,16 @@ internal static class WordInference
         foreach (var target in ((string[])[Targets.Type, Targets.Customer]).Where(one => draft[one] is not null))
         {
             draft.AddWords(target, MappingFile.CommonOrders.Words[target].Select(word => (word.Key, word.Value)));
+        }
+    }
+
+    /// <summary>Warns if cancelled or refunded rows count as sales, because no column is read as the status.</summary>
+    public static void CheckMissingStatus(MappingDraft draft)
+    {
+        if (draft.Lacks(Targets.Status, Targets.PaymentStatus) && FindLikelyStatus(draft) is { } column
+            && !ColumnRoles.IsAnswered(draft, column))
+        {
+            draft.WarnAboutColumn(Targets.Status, $"All rows count as sales, whatever {column.Name} says.");
         }
     }
 

@@ -108,9 +108,6 @@ public sealed class MappedTable
     /// <summary>Sentences for the summary about what was inferred from the table.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>The last line whose cells the proof compares with the reading; 0 if there is none.</summary>
-    internal int LastSampledLine { get; init; }
-
     /// <summary>Whether identical rows of an order count.</summary>
     public RepeatedRows RepeatedRows { get; set; }
 
@@ -240,6 +237,9 @@ public sealed class MappedTable
                 _header, column => ColumnName.Normalise(column) == ColumnName.Normalise(name)))];
         return columns.Length > 0 && !columns.Contains(-1)
             ? new UnpackedReader(rows, packed, columns, _header.Length, _added)
+            {
+                SharedColumn = packed.SharesQuantity ? GetSources(Targets.Quantity).FirstOrDefault(-1) : -1,
+            }
             : throw new SetupException(
                 $"{Table.Name} has no column {string.Join(" or ", packed.In.Names)}, in which the lines should be.");
     }

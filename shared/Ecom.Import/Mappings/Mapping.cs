@@ -55,6 +55,9 @@ public sealed record Mapping
     /// <summary>Whether this is a generic mapping. Mappings of known exports are tried first.</summary>
     public bool IsCommon { get; init; }
 
+    /// <summary>Why a table of the kind "other" cannot be imported, and what to import instead.</summary>
+    public string? Advice { get; init; }
+
     /// <summary>The date order to use if the entire column is ambiguous; null to prompt the user.</summary>
     public DateOrder? Dates { get; init; }
 
@@ -118,6 +121,9 @@ public sealed record PackedLines
     /// The format of one line, such as "{quantity} x {product} ({price})"; null to use the value as it is.
     /// </summary>
     public string? Line { get; init; }
+
+    /// <summary>Whether the quantity column counts the units of the whole row, which its lines then share.</summary>
+    public bool SharesQuantity { get; init; }
 }
 
 /// <summary>One or several columns. "A + B" joins two with a blank.</summary>

@@ -24,6 +24,9 @@ public sealed record MappingProposal(
         }),
     ];
 
+    /// <summary>What the user confirms. It is empty for a known export and for a mapping that the user wrote.</summary>
+    public IReadOnlyList<StepField> Step { get; init; } = [];
+
     /// <summary>The columns that each field can be read from.</summary>
     internal ILookup<string, string>? Choices { get; init; }
 
@@ -36,6 +39,28 @@ public sealed record MappingProposal(
 /// <param name="Examples">Up to three values, which may be personal data.</param>
 /// <param name="Fields">The fields that are read from it; empty if it is not imported.</param>
 public sealed record ProposedColumn(string Name, IReadOnlyList<string> Examples, IReadOnlyList<string> Fields);
+
+/// <summary>One of the few choices that decide how a table is read.</summary>
+/// <param name="Label">The display name, such as "Amount".</param>
+/// <param name="AnswerId">The key in <see cref="ReadOptions.Answers"/> that changes it.</param>
+/// <param name="Value">The choice with which the preview was read.</param>
+/// <param name="Choices">The names of columns, or the keys of <see cref="Labels"/>.</param>
+public sealed record StepField(string Label, string AnswerId, string Value, IReadOnlyList<string> Choices)
+{
+    /// <summary>Whether most files can do without it.</summary>
+    public bool IsOptional { get; init; }
+
+    /// <summary>The display texts of the choices that are not columns.</summary>
+    public IReadOnlyDictionary<string, string> Labels { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The id of an answer that is given together with this one, because each explains the other.</summary>
+    public string? Partner { get; init; }
+
+    /// <summary>Returns the display text of a choice, which has example values if it is a column.</summary>
+    public string Describe(string choice, IEnumerable<ProposedColumn> columns) => Labels.GetValueOrDefault(choice)
+        ?? (columns.FirstOrDefault(column => column.Name == choice) is { Examples: [_, ..] examples }
+            ? $"{choice} ({string.Join(", ", examples)})" : choice);
+}
 
 /// <summary>A field and the column that it is read from.</summary>
 /// <param name="Field">The name in a mapping, such as "linePrice".</param>

@@ -11,7 +11,7 @@ public sealed record FormatPrompt(string Text, string Option, IReadOnlyList<stri
     /// <summary>The key of the answer in <see cref="ReadOptions.Answers"/>, such as "orders.csv:dates".</summary>
     public string Id { get; init; } = Option.TrimStart('-');
 
-    /// <summary>The most likely choice; null if there is none. It is never applied without an answer.</summary>
+    /// <summary>The most likely choice; null if there is none. Nothing is imported with it until it is given.</summary>
     public string? Suggested { get; init; }
 
     /// <summary>Display texts by choice. A choice without one is displayed as it is.</summary>
@@ -26,26 +26,27 @@ public sealed record FormatPrompt(string Text, string Option, IReadOnlyList<stri
         };
 }
 
-/// <summary>Answers questions from the options or by prompting the user, and collects the unanswered ones.</summary>
+/// <summary>Answers questions from the options, and collects the unanswered ones.</summary>
 /// <param name="answers">Answers by id. An id without a file name applies to all files.</param>
-/// <param name="prompt">Prompts the user; null if the import is not interactive.</param>
-public sealed class Questions(IReadOnlyDictionary<string, string> answers, Func<FormatPrompt, string>? prompt)
+public sealed class Questions(IReadOnlyDictionary<string, string> answers)
 {
-    private readonly Dictionary<string, string> _answers = new(answers, StringComparer.Ordinal);
     private readonly List<FormatPrompt> _open = [];
+
+    /// <summary>The questions that have no valid answer.</summary>
+    public IReadOnlyList<FormatPrompt> Open => _open;
 
     /// <summary>Returns the id of a question about one table.</summary>
     public static string GetId(string table, string id) => $"{table}:{id}";
 
     /// <summary>Returns an answer that was already given; null if there is none.</summary>
     public string? Find(string table, string id) =>
-        _answers.GetValueOrDefault(GetId(table, id)) ?? _answers.GetValueOrDefault(id);
+        answers.GetValueOrDefault(GetId(table, id)) ?? answers.GetValueOrDefault(id);
 
     /// <summary>Returns what follows a prefix in the ids of the answers about a table.</summary>
     public string[] FindIds(string table, string prefix) =>
     [
         .. from start in (string[])[GetId(table, prefix), prefix]
-           from id in _answers.Keys
+           from id in answers.Keys
            where id.StartsWith(start, StringComparison.Ordinal) && id.IndexOf(':', start.Length) < 0
            select id[start.Length..],
     ];
@@ -61,11 +62,6 @@ public sealed class Questions(IReadOnlyDictionary<string, string> answers, Func<
 
         var invalid = given is null ? "" : $"'{given}' is not one of the choices. ";
         question = question with { Id = GetId(table, question.Id), Text = $"{table}: {invalid}{question.Text}" };
-        if (prompt is not null)
-        {
-            return _answers[question.Id] = prompt(question);
-        }
-
         if (!_open.Exists(open => open.Id == question.Id))
         {
             _open.Add(question);

@@ -32,7 +32,7 @@ public static class RecordValues
             return row.Table.Mapping.Scale.TryGetValue(target, out var factor) ? number * factor : number;
         }
 
-        errors.Add(row, $"{target} '{text}' is not a number");
+        errors.Add(row, $"{target} '{text}' is not a number", target);
         return null;
     }
 
@@ -66,7 +66,7 @@ public static class RecordValues
             return time;
         }
 
-        errors.Add(row, $"{target} '{text}' is not a date");
+        errors.Add(row, $"{target} '{text}' is not a date", target);
         return null;
     }
 

@@ -9,7 +9,14 @@ public sealed class RowErrors
 
     public IReadOnlyList<(Record Row, string Reason)> Found => _found;
 
-    public void Add(Record row, string reason) => _found.Add((row, reason));
+    /// <summary>The fields whose values were missing or unreadable.</summary>
+    public IEnumerable<(MappedTable Table, string Field)> Fields { get; private set; } = [];
+
+    public void Add(Record row, string reason, string? field = null)
+    {
+        _found.Add((row, reason));
+        Fields = field is null || Fields.Contains((row.Table, field)) ? Fields : [.. Fields, (row.Table, field)];
+    }
 }
 
 /// <summary>The rejected rows by table and line, which are written to a file for correction.</summary>
@@ -27,6 +34,9 @@ public sealed partial class RejectedRows
 
     /// <summary>The number of invalid rows by reason. After 10,000 different reasons, they omit cell values.</summary>
     public SortedDictionary<string, int> Reasons { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>The number of rows that are rejected or held back because of a field.</summary>
+    public Dictionary<(MappedTable Table, string Field), int> ByField { get; } = [];
 
     public void Add(int table, int line, string reason)
     {
@@ -48,6 +58,12 @@ public sealed partial class RejectedRows
         foreach (var (row, reason) in errors.Found)
         {
             Add(row.Table.Number, row.Line, reason);
+        }
+
+        foreach (var key in errors.Fields)
+        {
+            ByField[key] = ByField.GetValueOrDefault(key)
+                + rows.Where(row => row.Table == key.Table).DistinctBy(row => row.Line).Count();
         }
 
         var first = errors.Found[0].Row;

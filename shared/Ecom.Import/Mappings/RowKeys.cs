@@ -18,11 +18,14 @@ internal sealed class RowKeys(MappedTable table)
     {
         return kind switch
         {
-            RecordKind.Products => Value(Targets.Group) ?? Value(Targets.Product),
+            RecordKind.Products => Value(Targets.Group) ?? Value(Targets.Product) ?? Value(Targets.Name),
             RecordKind.Customers => Person(),
             RecordKind.Orders when table.DerivesOrders => Derive(
                 (Person() ?? Value(Targets.Visitor)) is { } buyer && !CellValues.IsAnonymous(buyer)
-                    ? [buyer, Value(Targets.Time)] : values.Order(StringComparer.Ordinal)),
+                    ? [buyer, Value(Targets.Time)]
+                    : table.Mapping is { IsCommon: true, Packed: not null }
+                        ? [Value(Targets.Time), Value("total") ?? Value("subtotal")]
+                    : values.Order(StringComparer.Ordinal)),
             RecordKind.Orders when table.Mapping.Holds == RecordKind.Orders => ResolveOrder(values),
             RecordKind.Orders => Value(Targets.Order),
             _ => null,

@@ -94,14 +94,14 @@ public static class Targets
         "option1", "option2", "option3", "option1Name", "option2Name", "option3Name", "buyerName", IsReturn, Location,
         "variants", "unsubscribed", "firstName", "street", "postcode",
         "reportedBy", "avsStreet", "providerRisk", "declineCode", "wallet", "dispute", "disputeCategory",
-        "disputeStatus", "hidden", "unpublished", "unsearchable", "backorders",
+        "disputeStatus", "hidden", "unpublished", "unsearchable", "backorders", "discountType",
     ];
 
     private static readonly HashSet<string> _numbers = new(StringComparer.Ordinal)
     {
         Quantity, Price, LinePrice, "lineDiscount", DiscountPercent, "lineShipping", "lineTax", "listPrice", "cost",
         Returned, "total", "subtotal", "shipping", "tax", Discount, "refunded", "stock", "amount", "rating", "position",
-        "giftCardAmount",
+        "giftCardAmount", "surcharge",
     };
 
     private static readonly string[] _counts = [Quantity, Returned, DiscountPercent, "stock", "rating", "position"];

@@ -39,6 +39,9 @@ public sealed class UnpackedReader : CellReader
         _isSpread = IsSpread(packed);
     }
 
+    /// <summary>The index of a count that the lines of a row share; -1 if there is none.</summary>
+    public int SharedColumn { get; init; } = -1;
+
     /// <summary>Whether each line of an order has a column of its own, such as line_item_1 and line_item_2.</summary>
     public static bool IsSpread(PackedLines packed) => packed.In.Names is [[.., '*']];
 
@@ -143,6 +146,11 @@ public sealed class UnpackedReader : CellReader
                 line[column] = parts[index][at];
             }
 
+            if (SharedColumn >= 0 && int.TryParse(CellValues.AsCode(row[SharedColumn]!), out var units) && units >= count)
+            {
+                line[SharedColumn] = $"{(units / count) + (at < units % count ? 1 : 0)}";
+            }
+
             if (_line is not null && line[_columns[0]] is { Length: > 0 } text)
             {
                 var found = _line.Match(text);
@@ -159,8 +167,8 @@ public sealed class UnpackedReader : CellReader
         return lines;
     }
 
-    // A product name may contain the separating comma, so a part that does not match the format is joined to the
-    // previous line.
+    // A product name may contain the separating comma, so a part that is no line is joined to the previous one, or
+    // to the next one if lines end with their quantity.
     private string[] Rejoin(string[] parts, string between)
     {
         if (_line is null || !between.StartsWith(','))
@@ -169,9 +177,10 @@ public sealed class UnpackedReader : CellReader
         }
 
         var joined = new List<string>(parts.Length);
+        var endsWithQuantity = _packed.Line!.EndsWith("{quantity}", StringComparison.Ordinal);
         foreach (var part in parts)
         {
-            if (joined.Count > 0 && part.Length > 0 && !_line.IsMatch(part))
+            if (joined.Count > 0 && part.Length > 0 && !IsLine(endsWithQuantity ? joined[^1] : part))
             {
                 joined[^1] += between + part;
             }
@@ -182,6 +191,10 @@ public sealed class UnpackedReader : CellReader
         }
 
         return [.. joined];
+
+        // "XL" has the form "{quantity} x {product}" too.
+        bool IsLine(string text) => _line.Match(text) is { Success: true } found
+            && found.Groups[Targets.Quantity] is not { Success: true, Length: 0 };
     }
 
     private static string GetPattern(string field) =>

@@ -50,19 +50,16 @@ public sealed class ExportFacts
         }
     }
 
-    /// <summary>Asks what the rows leave open. Call this once the formats of the table are resolved.</summary>
+    /// <summary>Applies the user's choices. Call this once the formats of the table are resolved.</summary>
     public void Resolve(MappedTable table, Questions questions)
     {
         var name = table.Table.Name;
         LatestTime = TimeText.TryRead(_latest[(int)table.Dates].Text, table.Dates, table.Zone, out var at) ? at : null;
-        CountsCashOnDelivery = _hasCashOnDelivery && questions.Ask(name, FormatPrompt.Create(
-            "cashOnDelivery",
-            "some orders are cash on delivery, and neither shipped nor paid yet. Do they count as sales?",
-            ("yes", "Count them now"),
-            ("no", "Leave them out until they are shipped")) with { Suggested = "yes" }) == "yes";
-        var replace = FormatPrompt.Create(
-            "replaceOrders", "Do its orders replace those that were imported before?", ("yes", "Yes"), ("no", "No"));
-        ReplacesOrders = questions.Find(name, replace.Id) is not null && questions.Ask(name, replace) == "yes";
+        CountsCashOnDelivery = _hasCashOnDelivery && FindAnswer("cashOnDelivery", "Do unshipped orders count?") != "no";
+        ReplacesOrders = FindAnswer("replaceOrders", "Do its orders replace those that were imported before?") == "yes";
+
+        string? FindAnswer(string id, string text) => questions.Find(name, id) is null ? null
+            : questions.Ask(name, FormatPrompt.Create(id, text, ("yes", "Yes"), ("no", "No")));
     }
 
     // A time long after the file was written is a typing error.

@@ -21,11 +21,11 @@ public sealed class OrderIntake(
     {
         if (group[0].Key.Length == 0)
         {
-            errors.Add(group[0], "the row has no order number");
+            errors.Add(group[0], "the row has no order number", Targets.Order);
             return;
         }
 
-        var returns = group.Where(ListedReturns.IsReturn).ToArray();
+        var returns = ReturnRows.Find(group);
         if (Array.Find(returns, row => row.IsRejected) is { } rejected)
         {
             errors.Add(rejected, "the row cannot be read");
@@ -38,7 +38,7 @@ public sealed class OrderIntake(
         {
             errors.Add(returns[0], "the return has no date; import it together with its order");
         }
-        else if (ListedReturns.AddTo(_reader.ReadAbsent(returns, errors), returns, errors) is var order
+        else if (ReturnRows.AddTo(_reader.ReadAbsent(returns, errors), returns, errors) is var order
             && errors.Found.Count == 0)
         {
             figures.Add(order, returns, 0);
@@ -116,7 +116,7 @@ public sealed class OrderIntake(
 
     private void Read(IReadOnlyList<Record> rows, Record[] returns, OrderState state, int lines, RowErrors errors)
     {
-        var order = ListedReturns.AddTo(_reader.Read(rows, state, errors), returns, errors);
+        var order = ReturnRows.AddTo(_reader.Read(rows, state, errors), returns, errors);
         if (order.IsFree && rows[0].Table.Has(Targets.Price) && !People.HasIdentity(rows))
         {
             foreach (var row in rows)
@@ -137,6 +137,9 @@ public sealed class OrderIntake(
         }
 
         figures.Add(order, rows, lines);
+        figures.GiftCards += order.Sold
+            .Where(line => StatedFacts.IsGiftCard(line.Row) || catalogue.IsGiftCard(line.Product))
+            .Sum(line => line.Amount);
         figures.IdenticalLines += lines - rows.Where(OrderReader.IsLine).Distinct(Record.SameContent).Count();
         figures.AssumedDiscounts += ReducedPrices.IsAssumed(rows, order) ? 1 : 0;
         catalogue.AddSale(order);

@@ -4,7 +4,7 @@ using Ecom.Import.Products;
 namespace Ecom.Import.Orders;
 
 /// <summary>Reads the lines of an order: the products sold or returned, with quantities and amounts.</summary>
-/// <param name="catalogue">The listed products, which have the ids of variants and any missing prices.</param>
+/// <param name="catalogue">The products of product files, which have the ids of variants and any missing prices.</param>
 public sealed class OrderLineReader(Catalogue catalogue)
 {
     /// <summary>Reads the order lines among the rows of an order.</summary>
@@ -49,7 +49,7 @@ public sealed class OrderLineReader(Catalogue catalogue)
         var product = catalogue.IdsByVariant.GetValueOrDefault(row[Targets.VariantId] ?? "") ?? row[Targets.Product];
         if (product is null)
         {
-            errors.Add(row, "the line has no product");
+            errors.Add(row, "the line has no product", Targets.Product);
             return null;
         }
 
@@ -63,7 +63,7 @@ public sealed class OrderLineReader(Catalogue catalogue)
             ?? (catalogue.Prices.TryGetValue(product, out var known) ? known * pieces : null);
         if (amount is null && (row.Table.Has(Targets.Price) || row.Table.Has(Targets.LinePrice)))
         {
-            errors.Add(row, "the line has no price");
+            errors.Add(row, "the line has no price", row.Table.Has(Targets.Price) ? Targets.Price : Targets.LinePrice);
             return null;
         }
 
@@ -95,7 +95,7 @@ public sealed class OrderLineReader(Catalogue catalogue)
         var quantity = row.Number(Targets.Quantity, errors) ?? (row.Table.Has(Targets.Quantity) ? null : 1);
         if (quantity is null)
         {
-            errors.Add(row, "the line has no quantity");
+            errors.Add(row, "the line has no quantity", Targets.Quantity);
             return null;
         }
 

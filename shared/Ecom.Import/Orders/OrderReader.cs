@@ -8,7 +8,7 @@ namespace Ecom.Import.Orders;
 /// Builds an order from its rows in any layout: one row per line, header and line rows, or header rows only.
 /// </summary>
 /// <param name="people">Identifies the customer.</param>
-/// <param name="catalogue">The listed products, which have the ids of variants and any missing prices.</param>
+/// <param name="catalogue">The products of product files, which have the ids of variants and any missing prices.</param>
 public sealed class OrderReader(People people, Catalogue catalogue)
 {
     private readonly OrderLineReader _lines = new(catalogue);
@@ -23,9 +23,22 @@ public sealed class OrderReader(People people, Catalogue catalogue)
     public ShopOrder Read(IReadOnlyList<Record> rows, OrderState state, RowErrors errors)
     {
         var order = ReadOrder(rows, state, errors);
-        // If the file has no line prices, a single line takes its amount from the order.
-        return order is { HasPrices: false, Sold: [{ Amount: 0 } only], Goods: > 0 }
-            ? order with { Sold = [only with { Amount = order.Goods + (order.Discount ?? 0) }] } : order;
+        if (order is not { HasPrices: false, Goods: > 0 } || order.Sold.Any(line => line.Amount != 0))
+        {
+            return order;
+        }
+
+        // Without line prices, the units share the order's amount, which would otherwise not count as sales.
+        var (goods, units) = (order.Goods + (order.Discount ?? 0), order.Sold.Sum(line => line.Quantity));
+        var lines = order.Sold.Select(line =>
+            line with { Amount = decimal.Round(goods * line.Quantity / units, 2), IsShare = order.Sold.Count > 1 })
+            .ToArray();
+        if (lines is [.., var last])
+        {
+            lines[^1] = last with { Amount = Math.Max(0, last.Amount + goods - lines.Sum(line => line.Amount)) };
+        }
+
+        return order with { Sold = lines };
     }
 
     /// <summary>Creates the empty order of returns whose sale is not in the import.</summary>
@@ -154,7 +167,7 @@ public sealed class OrderReader(People people, Catalogue catalogue)
 
         if (earliest is null && errors.Found.Count == 0)
         {
-            errors.Add(rows[0], "the order has no time");
+            errors.Add(rows[0], "the order has no time", Targets.Time);
         }
 
         return earliest ?? default;

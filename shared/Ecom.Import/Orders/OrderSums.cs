@@ -95,7 +95,14 @@ public sealed record OrderSums
         var beyondLines = order.Goods - (Goods - Discounts);
         var hasSameGoods = Math.Abs(beyondLines) <= rounding || Math.Abs(beyondLines - Fees) <= rounding;
         var differs = Math.Abs(Unexplained) > rounding || !hasSameGoods;
-        var statements = (order.HasPrices ? 1 : 0) + (order.Subtotal is null ? 0 : 1) + (order.Total is null ? 0 : 1);
-        return this with { CheckedOrders = statements > 1 || differs ? 1 : 0, DifferingOrders = differs ? 1 : 0 };
+        var isChecked = order.HasPrices && (order.Subtotal ?? order.Total) is not null;
+        return this with { CheckedOrders = isChecked || differs ? 1 : 0, DifferingOrders = differs ? 1 : 0 };
     }
 }
+
+/// <summary>An order that does not add up to its stated amounts.</summary>
+/// <param name="Order">The order number.</param>
+/// <param name="Line">Its first line in the file.</param>
+/// <param name="Sum">The sum of its goods after discounts, shipping, tax and fees.</param>
+/// <param name="Total">The total that the file states.</param>
+public sealed record OrderDifference(string Order, int Line, decimal Sum, decimal Total);

@@ -7,8 +7,8 @@ namespace Ecom.Import.Orders;
 /// <summary>Passes on what an export states beyond prices and totals: discounts, tax and the kinds of lines.</summary>
 internal static class StatedFacts
 {
-    private const string Kind = "kind";
-    private const string GiftCard = "gift_card";
+    public const string Kind = "kind";
+    public const string GiftCard = "gift_card";
 
     public static IReadOnlyList<string> Fields { get; } =
     [
@@ -61,9 +61,12 @@ internal static class StatedFacts
     }
 
     // An export may tell a gift card only by its name, which a holder for gift cards has too.
+    public static bool IsGiftCard(Record line) =>
+        line[Kind] == GiftCard && line.Flag("taxable") != true && line.Flag("requiresShipping") != true;
+
     public static void WriteKind(Utf8JsonWriter to, Record line)
     {
-        if (line[Kind] == GiftCard && line.Flag("taxable") != true && line.Flag("requiresShipping") != true)
+        if (IsGiftCard(line))
         {
             to.WriteString(Kind, GiftCard);
         }

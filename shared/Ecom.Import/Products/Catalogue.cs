@@ -15,11 +15,11 @@ public sealed class Catalogue
     /// <summary>The prices from product files, used for orders without prices.</summary>
     public IReadOnlyDictionary<string, decimal> Prices => _prices;
 
-    /// <summary>The number of listed products and of their purchasable variants.</summary>
-    public (int Products, int Variants) Listed { get; private set; }
+    /// <summary>The number of products in product files and of their purchasable variants.</summary>
+    public (int Products, int Variants) InFiles { get; private set; }
 
-    /// <summary>The number of listed products that are not for sale.</summary>
-    public int Inactive => _items.Values.Count(item => item.Listed?.GetValueOrDefault("active") is false);
+    /// <summary>The number of products in product files that are not for sale.</summary>
+    public int Inactive => _items.Values.Count(item => item.Stated?.GetValueOrDefault("active") is false);
 
     /// <summary>The product ids by the shop's internal ids of the variants.</summary>
     public Dictionary<string, string> IdsByVariant { get; init; } = [];
@@ -27,38 +27,47 @@ public sealed class Catalogue
     /// <summary>The ids that one file gives to several products or variants.</summary>
     public SortedSet<string> SharedIds { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The fields of the listed products.</summary>
-    public IEnumerable<Dictionary<string, object?>> Listings =>
-        _items.Values.Select(item => item.Listed).OfType<Dictionary<string, object?>>();
+    /// <summary>The fields of the products in product files.</summary>
+    public IEnumerable<Dictionary<string, object?>> FromFiles =>
+        _items.Values.Select(item => item.Stated).OfType<Dictionary<string, object?>>();
 
     /// <summary>The sold products that the shop's catalogue already has; null if that is unknown.</summary>
     public IReadOnlySet<string>? StoredIds { get; set; }
 
-    /// <summary>Compares the sold lines with the listed and stored products; null if either is missing.</summary>
+    /// <summary>The products that were sold, with the most units first.</summary>
+    public IEnumerable<(string Name, decimal Units)> BestSellers => _items.Where(item => item.Value.Sales > 0)
+        .OrderByDescending(item => item.Value.Units).ThenBy(item => item.Key, StringComparer.Ordinal)
+        .Select(item => (item.Value.Name ?? item.Key, item.Value.Units));
+
+    /// <summary>Returns whether a product file of this import marks a product as a gift card.</summary>
+    public bool IsGiftCard(string id) =>
+        _items.GetValueOrDefault(id)?.Stated?.GetValueOrDefault("type") is StatedFacts.GiftCard;
+
+    /// <summary>Compares the sold lines with the products of files and of the shop; null if either is missing.</summary>
     public CatalogueMatch? Match()
     {
         var lines = _items.Values.Sum(item => item.Sales);
-        var unknown = _items.Where(item => item.Value.Listed is null && StoredIds?.Contains(item.Key) != true)
+        var unknown = _items.Where(item => item.Value.Stated is null && StoredIds?.Contains(item.Key) != true)
             .OrderByDescending(item => item.Value.Sales).ThenBy(item => item.Key, StringComparer.Ordinal).ToArray();
-        return lines == 0 || (Listed.Products == 0 && StoredIds is null) ? null : new CatalogueMatch(
+        return lines == 0 || (InFiles.Products == 0 && StoredIds is null) ? null : new CatalogueMatch(
             lines, lines - unknown.Sum(item => item.Value.Sales), [.. unknown.Take(5).Select(item => item.Key)]);
     }
 
     /// <summary>Adds the rows of one product, each of which may be a variant.</summary>
-    public void AddListing(IReadOnlyList<Record> rows, RowErrors errors)
+    public void AddFromFile(IReadOnlyList<Record> rows, RowErrors errors)
     {
-        var product = new ListedProduct(rows);
+        var product = new FileProduct(rows);
         var added = 0;
         foreach (var row in product.Variants)
         {
             var id = IdsByVariant.GetValueOrDefault(row[Targets.VariantId] ?? "") ?? product.GetId(row);
             if (id.Length == 0)
             {
-                errors.Add(row, "the product has no code");
+                errors.Add(row, "the product has no code", Targets.Product);
                 continue;
             }
 
-            var listed = product.Read(row, id, errors);
+            var stated = product.Read(row, id, errors);
             if (errors.Found.Count > 0)
             {
                 continue;
@@ -66,18 +75,18 @@ public sealed class Catalogue
 
             if (row["variants"] is { } variants)
             {
-                _parents.Add((listed, variants));
+                _parents.Add((stated, variants));
                 continue;
             }
 
             var item = GetOrAdd(id);
-            added += item.Listed is null ? 1 : 0;
-            if (!item.AddListing(listed, row))
+            added += item.Stated is null ? 1 : 0;
+            if (!item.AddFromFile(stated, row))
             {
                 SharedIds.Add(id);
             }
 
-            if (item.Listed!.GetValueOrDefault("price") is decimal price)
+            if (item.Stated!.GetValueOrDefault("price") is decimal price)
             {
                 _prices[id] = price;
             }
@@ -91,22 +100,22 @@ public sealed class Catalogue
         // Do not count a product that another file has already listed.
         if (errors.Found.Count == 0 && added > 0)
         {
-            Listed = (Listed.Products + 1, Listed.Variants + added);
+            InFiles = (InFiles.Products + 1, InFiles.Variants + added);
         }
     }
 
-    /// <summary>Turns the parents that list their variants into groups. Call this after the last listing.</summary>
+    /// <summary>Turns the parents that list their variants into groups. Call this after the last file.</summary>
     public void ApplyParents()
     {
         foreach (var (parent, variants) in _parents)
         {
-            Listed = (Listed.Products + 1, Listed.Variants);
+            InFiles = (InFiles.Products + 1, InFiles.Variants);
             foreach (var (id, options) in ProductDetails.ParseVariants(variants))
             {
                 var item = GetOrAdd(id);
-                Listed = item.Listed is null ? (Listed.Products, Listed.Variants + 1)
-                    : item.Listed.ContainsKey("group") ? Listed
-                    : (Listed.Products - 1, Listed.Variants);
+                InFiles = item.Stated is null ? (InFiles.Products, InFiles.Variants + 1)
+                    : item.Stated.ContainsKey("group") ? InFiles
+                    : (InFiles.Products - 1, InFiles.Variants);
                 item.JoinGroup(id, parent, options);
             }
         }
@@ -153,9 +162,9 @@ public sealed class Catalogue
         var categories = NameCategories.Create(_items.Values.Select(item => item.Name));
         foreach (var (id, item) in _items.OrderBy(item => item.Key, StringComparer.Ordinal))
         {
-            if (item.Listed is not null)
+            if (item.Stated is not null)
             {
-                yield return item.ListedJson(id, shouldSend);
+                yield return item.StatedJson(id, shouldSend);
             }
             else if (item.Sales > 0 && shouldSend(id))
             {

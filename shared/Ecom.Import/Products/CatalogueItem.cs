@@ -13,7 +13,7 @@ public sealed class CatalogueItem
     private int _shippedLines;
 
     /// <summary>The fields from product files; null if no file lists the product.</summary>
-    public Dictionary<string, object?>? Listed { get; private set; }
+    public Dictionary<string, object?>? Stated { get; private set; }
 
     /// <summary>The number of times each name occurs in orders.</summary>
     public Dictionary<string, int> Names { get; } = new(StringComparer.Ordinal);
@@ -30,44 +30,46 @@ public sealed class CatalogueItem
 
     public int Sales { get; private set; }
 
+    public decimal Units { get; private set; }
+
     private bool? RequiresShipping => _shippedLines == 0 ? null : _shippedLines > 0;
 
     /// <summary>Whether a product file provides the name.</summary>
-    public bool HasName => Listed?.ContainsKey("name") == true;
+    public bool HasName => Stated?.ContainsKey("name") == true;
 
-    /// <summary>The listed name, or else the most frequent name in orders; null if none is known.</summary>
-    public string? Name => Listed?.GetValueOrDefault("name") as string ?? Names
+    /// <summary>The stated name, or else the most frequent name in orders; null if none is known.</summary>
+    public string? Name => Stated?.GetValueOrDefault("name") as string ?? Names
         .OrderByDescending(name => name.Value).ThenBy(name => name.Key, StringComparer.Ordinal)
         .Select(name => name.Key).FirstOrDefault();
 
     /// <summary>Merges the fields from a product file. Other fields from earlier files are kept.</summary>
     /// <returns>False if another product of the same file has the id. The first that is for sale keeps it.</returns>
-    public bool AddListing(Dictionary<string, object?> given, Record row)
+    public bool AddFromFile(Dictionary<string, object?> given, Record row)
     {
         var origin = (row.Table, row.Key, row["variant"]);
         if (Array.Exists(_origins, earlier => earlier.Table == row.Table && earlier != origin))
         {
-            if (Listed!.GetValueOrDefault("active") is false && row.Table.Has("active")
+            if (Stated!.GetValueOrDefault("active") is false && row.Table.Has("active")
                 && given.GetValueOrDefault("active") is not false)
             {
-                (Listed, _origins) = (given, [origin]);
+                (Stated, _origins) = (given, [origin]);
             }
 
             return false;
         }
 
         _origins = [.. _origins.Union([origin])];
-        Listed ??= given;
+        Stated ??= given;
         foreach (var (member, value) in given.Where(one => one.Value is not null))
         {
-            Listed[member] = (value, Listed.GetValueOrDefault(member))
+            Stated[member] = (value, Stated.GetValueOrDefault(member))
                 is (Dictionary<string, long?> stock, Dictionary<string, long?> earlier)
                 ? earlier.Where(one => !stock.ContainsKey(one.Key)).Concat(stock).ToDictionary() : value;
         }
 
-        if (Listed.ContainsKey(ListedProduct.StockByLocation))
+        if (Stated.ContainsKey(FileProduct.StockByLocation))
         {
-            Listed.Remove("stock");
+            Stated.Remove("stock");
         }
 
         return true;
@@ -76,17 +78,17 @@ public sealed class CatalogueItem
     /// <summary>Makes the product a variant, which inherits the descriptions that it lacks.</summary>
     public void JoinGroup(string id, Dictionary<string, object?> parent, Dictionary<string, string> options)
     {
-        Listed ??= new() { ["product_id"] = id, ["merge"] = true, ["backfill"] = true };
-        (Listed["group"], Listed["group_name"]) = (parent["product_id"], parent.GetValueOrDefault("name"));
-        Listed["options"] = options;
+        Stated ??= new() { ["product_id"] = id, ["merge"] = true, ["backfill"] = true };
+        (Stated["group"], Stated["group_name"]) = (parent["product_id"], parent.GetValueOrDefault("name"));
+        Stated["options"] = options;
         foreach (var field in parent.Keys.Intersect(["brand", "category", "description", "image_url", "url"]))
         {
-            Listed.TryAdd(field, parent[field]);
+            Stated.TryAdd(field, parent[field]);
         }
 
         foreach (var field in parent.Keys.Intersect(["active", "listed"]).Where(field => parent[field] is false))
         {
-            Listed[field] = false;
+            Stated[field] = false;
         }
     }
 
@@ -94,8 +96,9 @@ public sealed class CatalogueItem
     public void AddSale(ShopOrder order, ShopLine line)
     {
         Sales++;
+        Units += line.Quantity;
         _shippedLines += line.Row.Flag("requiresShipping") switch { true => 1, false => -1, null => 0 };
-        if (order.PlacedAt >= SoldAt)
+        if (order.PlacedAt >= SoldAt && !line.IsShare)
         {
             (SoldAt, Currency) = (order.PlacedAt, order.Currency);
             Price = decimal.Round(line.Price, 4);
@@ -109,27 +112,27 @@ public sealed class CatalogueItem
         }
     }
 
-    /// <summary>Serializes a listed product for <c>PUT /v1/products/bulk</c>.</summary>
-    public byte[] ListedJson(string id, Func<string, bool> shouldSend)
+    /// <summary>Serializes a stated product for <c>PUT /v1/products/bulk</c>.</summary>
+    public byte[] StatedJson(string id, Func<string, bool> shouldSend)
     {
-        var listed = Listed!;
+        var stated = Stated!;
         // Fill in a new product's missing fields from orders.
         if (!HasName && Name is { } name && shouldSend(id))
         {
-            listed["name"] = name;
+            stated["name"] = name;
         }
 
-        if (Price > 0 && !listed.ContainsKey("price") && shouldSend(id))
+        if (Price > 0 && !stated.ContainsKey("price") && shouldSend(id))
         {
-            (listed["price"], listed["currency"]) = (Price, Currency);
+            (stated["price"], stated["currency"]) = (Price, Currency);
         }
 
         if (RequiresShipping is { } requiresShipping)
         {
-            listed.TryAdd("requires_shipping", requiresShipping);
+            stated.TryAdd("requires_shipping", requiresShipping);
         }
 
-        return JsonSerializer.SerializeToUtf8Bytes(listed);
+        return JsonSerializer.SerializeToUtf8Bytes(stated);
     }
 
     /// <summary>Serializes a product that appears only in orders.</summary>

@@ -19,7 +19,7 @@ internal static partial class ProductDetails
         var options = _numberedOptions.Select(option => row[option]).OfType<string>().ToArray();
         var variant = row["variant"] == string.Join(' ', options) ? string.Join(" / ", options) : row["variant"];
         var name = row[Targets.Name] ?? rows.First(Targets.Name);
-        return name is null || variant is null ? name : $"{name} - {variant}";
+        return name is null || variant is null || FileProduct.IsParent(row) ? name : $"{name} - {variant}";
     }
 
     /// <summary>Returns the options of a variant by their lower-case names; null if it has none.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ecom.Import.Inference;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
@@ -6,8 +5,8 @@ using Ecom.Import.Reading;
 
 namespace Ecom.Import.Proofs;
 
-/// <summary>Whether the files' own arithmetic agrees with how they are read.</summary>
-/// <param name="Verdict">"confirmed", "contradicted", or "unconfirmed" if nothing in the files can tell.</param>
+/// <summary>Whether the lines add up to the totals that the files state.</summary>
+/// <param name="Verdict">"confirmed", "contradicted", or "unconfirmed" if the files cannot tell.</param>
 /// <param name="Warnings">Questions that don't stop the import, although its figures may be wrong.</param>
 public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> Warnings)
 {
@@ -15,70 +14,81 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
     public const string Contradicted = "contradicted";
     public const string Unconfirmed = "unconfirmed";
 
+    // Every real export has a few edited orders.
+    private const decimal MaxDifferingShare = 0.05m;
+    private const decimal MaxGapShare = 0.01m;
+
+    /// <summary>Up to 20 of the orders that do not add up.</summary>
+    public IReadOnlyList<OrderDifference> Differences { get; init; } = [];
+
     /// <summary>The verdict as a sentence.</summary>
     public string Summary => Verdict switch
     {
-        Contradicted => "The file's own figures contradict this reading.",
-        Confirmed when Warnings is [] => "The file's own totals confirm this reading.",
-        Confirmed => "The amounts add up, but the answers to the warnings may change them.",
-        _ when Warnings is [] => "Nothing in the file can confirm this reading. Compare it with your shop's figures.",
-        _ => "This reading is not confirmed, and the answers to the warnings may change it.",
+        Contradicted => "The file's own totals contradict this reading.",
+        Confirmed => "The file's own totals confirm this reading.",
+        _ when Differences is [] => "The file has no totals that confirm this reading. Compare it with your shop's.",
+        _ => "Some orders don't add up to the total that the file states for them.",
     };
 
-    /// <returns>Null if the files have no sales.</returns>
+    /// <returns>Null if the files have neither sales nor warnings.</returns>
     internal static ImportProof? Create(History history, IReadOnlyList<MappingDraft> drafts, DateTimeOffset now)
     {
+        AskForFailingFields(history, drafts);
         var figures = history.Figures;
-        ReadTable[] tables =
-        [
-            .. from draft in drafts
-               join table in history.Tables on draft.Sample.Table equals table.Table
-               where draft is { Kind: RecordKind.Orders or RecordKind.Events, IsReturns: false }
-               select new ReadTable(draft, table, figures),
-        ];
         var empty = figures.LeftOut.GetValueOrDefault(HistoryTotals.WithoutGoods);
-        if (figures.SalesByDay.Count + empty == 0 || tables is [])
+        var sales = drafts.Where(one => one is { Kind: RecordKind.Orders or RecordKind.Events, IsReturns: false })
+            .OrderBy(one => one["total"] is null).ToArray();
+        if (figures.SalesByDay.Count + empty == 0 || sales is not [var first, ..])
         {
-            return null;
+            return GetWarnings() is [_, ..] warnings ? new ImportProof(Unconfirmed, warnings) : null;
         }
 
         var sums = figures.Currencies.Aggregate(new OrderSums(), (all, one) => all.Add(one.Value.Sums));
-        var addsUp =
-            SumSearch.Holds(sums.CheckedOrders, sums.DifferingOrders, (double)sums.Unexplained, (double)sums.Total);
         var isChecked = sums.CheckedOrders * 2 > figures.Currencies.Sum(one => one.Value.Sales);
-        foreach (var table in tables.Where(table => table.HasColumnsToCheck))
+        var addsUp = sums.DifferingOrders == 0 || (sums.DifferingOrders <= sums.CheckedOrders * MaxDifferingShare
+            && Math.Abs(sums.Unexplained) <= sums.Total * MaxGapShare);
+
+        // The columns of a known export are beyond doubt, so its differences are those of the orders.
+        var isContradicted = !addsUp && !sales.All(one => one.IsKnownExport);
+        Warn(first, "totals",
+            empty * 5 > figures.Orders ? $"Orders without a quantity or goods: {empty}."
+            : sums.Total == 0 ? "All sales have the value 0."
+            : isContradicted ? $"{sums.DifferingOrders} of {sums.CheckedOrders} orders don't add up to their stated "
+                + "total. Check what the amount is for, and the columns of discount, shipping and tax."
+            : null);
+        Warn(first, "period", DateSigns.Describe(figures, now));
+        Array.ForEach(sales, draft => Warn(draft, "orders", DescribeRoundedIds(draft)));
+        Warn(first, "orders", figures.SpreadLines * 10 <= figures.SentLines || first[Targets.Event] is not null ? null
+            : $"{figures.SpreadLines} rows share their order number with rows of another day. Check its column.");
+        return new(isContradicted ? Contradicted : isChecked && addsUp ? Confirmed : Unconfirmed, GetWarnings())
         {
-            // Sums mean nothing while a line's amount is wrong.
-            LineProof.Check(table);
-            if (!table.IsContradicted)
-            {
-                new SumProof(table, isChecked && addsUp).Check();
-            }
+            Differences = figures.Differences,
+        };
 
-            AmountSigns.Check(table);
-            RowSigns.Check(table);
-        }
-
-        Array.ForEach(tables, table => table.Warn("orders", RowSigns.DescribeIds(table)));
-        var first = Array.Find(tables, one => one.Table.Has(ColumnRoles.Total)) ?? tables[0];
-        first.Warn("totals", empty * 5 > figures.Orders ? $"Orders without a quantity or goods: {empty}." : null);
-        first.Warn("totals", sums.Total == 0 ? "All sales have the value 0." : addsUp ? null : Describe(sums, figures));
-        first.Warn("period", DateSigns.Describe(figures, now));
-        return new ImportProof(
-            !addsUp || tables.Any(table => table.IsContradicted) ? Contradicted
-                : isChecked || tables.Any(table => table.IsConfirmed) ? Confirmed
-                : Unconfirmed,
-            [.. tables.SelectMany(table => table.Draft.Warnings)]);
+        FormatPrompt[] GetWarnings() => [.. drafts.SelectMany(draft => draft.Warnings)];
     }
 
-    private static string Describe(OrderSums sums, HistoryTotals figures)
+    private static void Warn(MappingDraft draft, string id, string? text)
     {
-        var (order, one, rows) = figures.Samples.Find(sample => sample.Sums.DifferingOrders > 0);
-        var example = order is null ? "" : string.Create(
-            CultureInfo.InvariantCulture,
-            $" In line {rows[0].Line}, the goods after discounts come to {one.Goods - one.Discounts:N2} and all parts "
-            + $"to {one.Total - one.Unexplained:N2}, but the total is {one.Total:N2}.");
-        return $"{sums.DifferingOrders} of {sums.CheckedOrders} orders don't add up to their stated amounts.{example} "
-            + "A column may be misread, or the export may lack some lines, taxes or fees.";
+        if (text is not null)
+        {
+            draft.Warn(id, text, (ColumnRoles.Keep, "Leave it as it is"));
+        }
     }
+
+    private static void AskForFailingFields(History history, IReadOnlyList<MappingDraft> drafts)
+    {
+        foreach (var ((table, field), _) in history.Rejected.ByField.Where(one => one.Value * 2 > one.Key.Table.Rows))
+        {
+            drafts.FirstOrDefault(draft => draft.Mapping == table.Mapping)?.WarnAboutColumn(
+                field, $"Most rows are rejected because of their {FieldLabels.Get(field).ToLowerInvariant()}.");
+        }
+    }
+
+    private static string? DescribeRoundedIds(MappingDraft draft) =>
+        ((string[])[Targets.Order, Targets.Product, Targets.Customer]).Select(target => draft[target])
+            .FirstOrDefault(column => column?.Mostly(id => id is [>= '1' and <= '9', 'E', '+', ..]) == true) is { } ids
+            ? $"A spreadsheet has rounded the ids in {ids.Name}, so different ones count as one. Export them as "
+                + "text, or choose another column."
+            : null;
 }

@@ -74,7 +74,7 @@ public sealed class History : IDisposable
                     history.People.Add(group, errors);
                     break;
                 case RecordKind.Products:
-                    history.Catalogue.AddListing(group, errors);
+                    history.Catalogue.AddFromFile(group, errors);
                     break;
                 case RecordKind.Orders:
                     orders.Add(group, errors);
@@ -134,7 +134,7 @@ public sealed class History : IDisposable
     // Records without an id are not grouped, except for the parts of one JSON object and the rows of one list.
     private static bool BelongTogether(Record one, Record other) =>
         one.Kind == other.Kind && one.Key == other.Key
-        && (one.Kind != RecordKind.Products || ListedProduct.CanShareProduct(one.Table, other.Table))
+        && (one.Kind != RecordKind.Products || FileProduct.CanShareProduct(one.Table, other.Table))
         && (one.Key.Length > 0 || AreParts(one, other));
 
     private static bool AreParts(Record one, Record other) =>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Ecom.Import.Mappings;
-using Ecom.Import.Orders;
 using Ecom.Import.Sending;
 
 namespace Ecom.Import.Reading;
@@ -9,7 +8,6 @@ namespace Ecom.Import.Reading;
 public static class HistoryDisplay
 {
     private const int MaxShown = 4;
-    private const int MaxNameLength = 40;
     private static readonly CultureInfo _english = CultureInfo.InvariantCulture;
 
     /// <summary>Returns one line per table, followed by the totals.</summary>
@@ -20,7 +18,26 @@ public static class HistoryDisplay
         RawLines(history, report, shop)
             .Select(line => string.Concat(line.Select(letter => char.IsControl(letter) ? ' ' : letter)));
 
-    /// <summary>Returns the sums and months that an owner can compare with the shop, and the proof's result.</summary>
+    /// <summary>Returns a few orders and the best sellers. They may contain control characters.</summary>
+    public static IEnumerable<string> SampleLines(ReadingSample sample)
+    {
+        foreach (var order in sample.Orders)
+        {
+            yield return "  " + Joined(
+            [
+                $"order {order.Id}", Day(order.PlacedAt, withYear: true), .. order.Lines.Select(Line),
+                order.MoreLines > 0 ? $"{order.MoreLines} more" : null, $"total {Money(order.Total)}",
+            ]);
+        }
+
+        if (sample.Products > 0)
+        {
+            yield return $"  {Count(sample.Products, "product")} sold, above all "
+                + Joined([.. sample.BestSellers.Select(Line)]);
+        }
+    }
+
+    /// <summary>Returns the sums and months that an owner can compare with the shop, and the check's result.</summary>
     public static IEnumerable<string> ProofLines(ImportReport report)
     {
         if (report is not { Sums: { } sums, Proof: { } proof })
@@ -41,6 +58,16 @@ public static class HistoryDisplay
         }
 
         yield return "  " + proof.Summary;
+        foreach (var order in proof.Differences)
+        {
+            yield return $"    order {order.Order} in line {order.Line} adds up to {Money(order.Sum)}, and its total is "
+                + Money(order.Total);
+        }
+
+        if (sums.DifferingOrders - proof.Differences.Count is > 0 and var more)
+        {
+            yield return $"    and {Count(more, "more order")}";
+        }
 
         static string Part(string name, decimal amount) => Math.Abs(amount) < 0.005m ? ""
             : $" {(amount > 0 ? '+' : '−')} {name} {Money(Math.Abs(amount))}";
@@ -78,26 +105,17 @@ public static class HistoryDisplay
             yield return "  " + line;
         }
 
-        if (history.Catalogue.Listed is { Products: > 0 } listed)
+        if (history.Catalogue.InFiles is { Products: > 0 } stated)
         {
             yield return "  " + Joined(
-                Count(listed.Products, "product"),
-                listed.Variants > listed.Products ? $"{listed.Variants} variants" : null,
+                Count(stated.Products, "product"),
+                stated.Variants > stated.Products ? $"{stated.Variants} variants" : null,
                 history.Catalogue.Inactive is > 0 and var inactive ? $"{inactive} not for sale" : null);
         }
 
         foreach (var line in MatchLines(history, report))
         {
             yield return "  " + line;
-        }
-
-        if (figures.Example is { } example)
-        {
-            yield return "  " + Joined([
-                $"first order: {example.Id}",
-                .. example.Sold.Take(MaxShown).Select(Line),
-                example.Sold.Count > MaxShown ? "…" : null,
-            ]);
         }
 
         foreach (var (reason, count) in history.Rejected.Reasons.OrderByDescending(one => one.Value).Take(MaxShown))
@@ -153,6 +171,18 @@ public static class HistoryDisplay
         if (history.Figures.Orders > 0 || report.Refunds > 0 || history.Figures.LeftOut.Count > 0)
         {
             yield return SalesLine(history, report, shop);
+        }
+
+        if (history.Figures.GiftCards > 0)
+        {
+            yield return $"gift cards of {Money(history.Figures.GiftCards)} are among these goods, but the sales reports "
+                + "count them only when they are spent";
+        }
+
+        if (history.Tables.Any(table => table.Export.CountsCashOnDelivery))
+        {
+            yield return "cash-on-delivery orders count before they are shipped. To leave them out, choose that option "
+                + "(the answer cashOnDelivery=no)";
         }
 
         if (history.Figures.IdenticalLines > 0)
@@ -216,13 +246,8 @@ public static class HistoryDisplay
         history.Figures.Currencies.Any(one => one.Key.Length == 0)
             ? $"{shop.Currency} is the shop's currency, the file states none" : "";
 
-    private static string Line(ShopLine line)
-    {
-        var name = line.Row[Targets.Name];
-        name = name is null || name == line.Product ? ""
-            : name.Length > MaxNameLength ? $" \"{name[..MaxNameLength]}…\"" : $" \"{name}\"";
-        return string.Create(_english, $"{line.Quantity:0.####} × {line.Product}{name} {Money(line.Price)}");
-    }
+    private static string Line(SampleLine line) => string.Create(_english, $"{line.Quantity:#,0.####} × {line.Product}")
+        + (line.Price is { } price ? $" at {Money(price)}" : "");
 
     private static string Counts(IReadOnlyDictionary<string, int> counts) => string.Join(", ", counts
         .OrderByDescending(one => one.Value).Take(MaxShown * 2)

@@ -7,19 +7,19 @@ namespace Ecom.Import.Reading;
 
 /// <summary>Reads a shop's files into rows, then records, then orders and events.</summary>
 /// <param name="options">The user's options for reading the files.</param>
-/// <param name="prompt">Prompts the user; null if the import is not interactive.</param>
-public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string>? prompt = null) : IDisposable
+public sealed class HistoryReader(ReadOptions options) : IDisposable
 {
     private const int MaxRecordsInMemory = 50_000;
     private const int RowsPerReport = 500_000;
 
     private readonly RejectedRows _rejected = new();
-    private readonly Questions _questions = new(options.Answers, prompt);
+    private readonly Questions _questions = new(options.Answers);
     private readonly Dictionary<MappedTable, GroupedIds[]> _ids = [];
     private IReadOnlyList<MappedTable> _tables = [];
     private IReadOnlyList<MappingDraft> _drafts = [];
     private DiskSort<Record>? _records;
     private bool _isResolved;
+    private bool _isPreview;
 
     /// <summary>The recognised tables.</summary>
     public IReadOnlyList<MappedTable> Tables => _tables;
@@ -29,6 +29,37 @@ public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string
 
     /// <summary>The mappings to save, including the answers so far.</summary>
     public IReadOnlyList<Mapping> Mappings => [.. Proposals.DistinctBy(one => one.Mapping).Select(AddFormats)];
+
+    /// <summary>The questions that must be answered before the reading may be imported.</summary>
+    public IReadOnlyList<FormatPrompt> OpenQuestions => _questions.Open;
+
+    /// <summary>
+    /// Reads some files and resolves their formats. The suggestions stand in for <see cref="OpenQuestions"/>, so that
+    /// the user sees what accepting them leads to.
+    /// </summary>
+    /// <param name="files">The files.</param>
+    /// <param name="userMappings">The user's mappings.</param>
+    /// <param name="progress">Receives the number of rows read.</param>
+    /// <param name="getShift">Returns what is added to every time, once the rows have been read.</param>
+    /// <param name="now">The time for records without one.</param>
+    /// <exception cref="SetupException">A file cannot be read, or not without answers.</exception>
+    public History Preview(
+        IReadOnlyList<ByteSource> files, IReadOnlyList<Mapping> userMappings, Action<int> progress,
+        Func<TimeSpan> getShift, DateTimeOffset now)
+    {
+        _isPreview = true;
+        try
+        {
+            Read(files, userMappings, progress);
+            ResolveFormats();
+            return Build(getShift(), now);
+        }
+        catch (SetupException)
+        {
+            _questions.RequireAnswers();
+            throw;
+        }
+    }
 
     /// <summary>Reads all rows of some files, once.</summary>
     /// <param name="paths">The files.</param>
@@ -44,7 +75,7 @@ public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string
     {
         var inference = new MappingInference([.. files.Select(Open)], userMappings, _questions);
         (Proposals, _drafts) = (inference.Proposals, inference.Drafts);
-        _questions.RequireAnswers();
+        StopForAnswers();
         _tables = inference.CreateTables();
         _records = NewSort();
         foreach (var table in _tables)
@@ -84,10 +115,8 @@ public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string
         }
     }
 
-    /// <summary>Resolves the formats of numbers, dates and ids, and prompts the user if they are ambiguous.</summary>
-    /// <exception cref="SetupException">
-    /// A format is ambiguous and prompting is not possible. The message names the options.
-    /// </exception>
+    /// <summary>Resolves the formats of numbers, dates and ids.</summary>
+    /// <exception cref="SetupException">A format is ambiguous. The message names the options.</exception>
     public void ResolveFormats()
     {
         foreach (var table in _tables)
@@ -96,8 +125,8 @@ public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string
             table.Export.Resolve(table, _questions);
         }
 
-        _questions.RequireAnswers();
-        _isResolved = true;
+        StopForAnswers();
+        _isResolved = OpenQuestions.Count == 0;
         var numbers = _tables.SelectMany(table => table.Ungrouped).Select(ids => ids.Target).ToHashSet();
         if (numbers.Count > 0)
         {
@@ -133,6 +162,17 @@ public sealed class HistoryReader(ReadOptions options, Func<FormatPrompt, string
     }
 
     public void Dispose() => _records?.Dispose();
+
+    /// <exception cref="SetupException">Questions are open. The message says how to answer them.</exception>
+    public void RequireAnswers() => _questions.RequireAnswers();
+
+    private void StopForAnswers()
+    {
+        if (!_isPreview)
+        {
+            RequireAnswers();
+        }
+    }
 
     // Saves the formats that the user was asked for.
     private Mapping AddFormats(MappingProposal proposal)

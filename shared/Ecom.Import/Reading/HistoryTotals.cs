@@ -8,9 +8,13 @@ public sealed class HistoryTotals
 {
     internal const string WithoutGoods = "without goods";
 
-    private const int MaxSamples = 10_000;
+    private const int MaxDifferences = 20;
+    private const int MaxExamples = 3;
 
     private readonly Dictionary<string, Money> _byCurrency = new(StringComparer.Ordinal);
+    private readonly List<ShopOrder> _firstSales = [];
+    private ShopOrder? _longest;
+    private ShopOrder? _largest;
 
     /// <summary>The number of orders, including those that were not sales.</summary>
     public int Orders { get; private set; }
@@ -49,8 +53,15 @@ public sealed class HistoryTotals
 
     public DateTimeOffset? Last { get; private set; }
 
-    /// <summary>The earliest order, shown as an example.</summary>
+    /// <summary>The value of the gift cards among the goods.</summary>
+    public decimal GiftCards { get; set; }
+
+    /// <summary>The earliest sale.</summary>
     public ShopOrder? Example { get; private set; }
+
+    /// <summary>The earliest, the longest and the largest sale, in which a wrong column shows most clearly.</summary>
+    public IEnumerable<ShopOrder> Examples => _firstSales.Prepend(_largest).Prepend(_longest).Prepend(Example)
+        .OfType<ShopOrder>().DistinctBy(order => order.Id).Take(MaxExamples);
 
     /// <summary>
     /// The amounts by currency, ordered by descending number of sales. An empty key means the shop's currency.
@@ -61,8 +72,11 @@ public sealed class HistoryTotals
     /// <summary>The sales by the first day of their month, and then by the day of the month.</summary>
     internal SortedDictionary<DateOnly, int[]> SalesByDay { get; } = [];
 
-    /// <summary>The sales in the first rows of each table.</summary>
-    internal List<(ShopOrder Order, OrderSums Sums, IReadOnlyList<Record> Rows)> Samples { get; } = [];
+    /// <summary>The first sales that do not add up to their stated amounts.</summary>
+    internal List<OrderDifference> Differences { get; } = [];
+
+    /// <summary>The number of sold lines whose order has lines of several days.</summary>
+    internal int SpreadLines { get; private set; }
 
     public void AddUnsold(string word, int lines)
     {
@@ -132,9 +146,19 @@ public sealed class HistoryTotals
         money.Months[month] = (orders + 1, total + sums.Total);
         money.Sums = money.Sums.Add(sums);
         (SalesByDay[month] = SalesByDay.GetValueOrDefault(month) ?? new int[31])[day.Day - 1]++;
-        if (Samples.Count < MaxSamples && rows.Any(row => row.Line <= row.Table.LastSampledLine))
+        if (sums.DifferingOrders > 0 && Differences.Count < MaxDifferences)
         {
-            Samples.Add((order, sums, rows));
+            Differences.Add(new(order.Id, rows[0].Line, decimal.Round(sums.Total - sums.Unexplained, 2), sums.Total));
+        }
+
+        var days = order.Sold.Select(line => line.Row).DistinctBy(row => row.Raw(Targets.Time))
+            .Select(row => row.Time(Targets.Time, new RowErrors()) - order.PlacedAt);
+        SpreadLines += order.Sold.Count > 1 && days.Any(gap => gap?.TotalDays >= 1) ? order.Sold.Count : 0;
+        _longest = _longest?.Sold.Count >= order.Sold.Count ? _longest : order;
+        _largest = _largest?.Paid >= order.Paid ? _largest : order;
+        if (_firstSales.Count < MaxExamples)
+        {
+            _firstSales.Add(order);
         }
     }
 

@@ -155,7 +155,7 @@ public sealed record ImportReport
             Lines = figures.Lines + figures.RepeatedLines,
             DuplicateLinesInFile = figures.RepeatedLines,
             LinesNotSent = figures.Lines - figures.SentLines,
-            Products = history.Catalogue.Listed.Variants,
+            Products = history.Catalogue.InFiles.Variants,
             RejectedProducts = new Dictionary<string, int>(),
             CatalogueMatch = history.Catalogue.Match(),
             Tally = new Tally(),

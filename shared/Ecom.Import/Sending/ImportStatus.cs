@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
 
 namespace Ecom.Import.Sending;
 
@@ -88,7 +89,11 @@ public sealed record UploadedFile(string Name, long Size, long Received, DateTim
 /// <param name="Tables">The mapping of each file or sheet.</param>
 /// <param name="Summary">What the files contain, as lines of text.</param>
 public sealed record ImportPreview(
-    IReadOnlyList<FormatPrompt> Questions, IReadOnlyList<TablePreview> Tables, IReadOnlyList<string> Summary);
+    IReadOnlyList<FormatPrompt> Questions, IReadOnlyList<TablePreview> Tables, IReadOnlyList<string> Summary)
+{
+    /// <summary>A few orders and the best sellers, read with the suggested answers to any open questions.</summary>
+    public ReadingSample? Sample { get; init; }
+}
 
 /// <summary>The mapping of a file or sheet.</summary>
 /// <param name="Name">The name of the file or sheet.</param>
@@ -101,7 +106,11 @@ public sealed record TablePreview(
     string Holds,
     string? RecognisedAs,
     IReadOnlyList<ProposedColumn> Columns,
-    IReadOnlyList<ProposedField> Fields);
+    IReadOnlyList<ProposedField> Fields)
+{
+    /// <summary>The few choices to confirm. A known export has none.</summary>
+    public IReadOnlyList<StepField> Step { get; init; } = [];
+}
 
 /// <summary>A row that was rejected, or held back with the rest of its order.</summary>
 /// <param name="Table">The number of its file or sheet, starting at 0.</param>

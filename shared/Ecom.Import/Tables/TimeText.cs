@@ -61,7 +61,9 @@ public static class TimeText
         time = default;
         if (!ClockText.TryReadOffset(zoneText, out var by))
         {
-            var named = zoneText.IsEmpty ? zone : ZoneNames.Find(zoneText);
+            // IST is India's time, except in the two other countries that use this name.
+            var isOwn = zoneText.IsEmpty || (zoneText is "IST" && zone.Id is "Europe/Dublin" or "Asia/Jerusalem");
+            var named = isOwn ? zone : ZoneNames.Find(zoneText);
             if (named is null)
             {
                 return false;

@@ -16,6 +16,7 @@ public static class ZoneNames
         ["CST"] = -6, ["CDT"] = -5, ["MST"] = -7, ["MDT"] = -6, ["PST"] = -8, ["PDT"] = -7, ["AKST"] = -9,
         ["AKDT"] = -8, ["HST"] = -10, ["BRT"] = -3, ["JST"] = 9, ["KST"] = 9, ["SGT"] = 8, ["HKT"] = 8, ["AWST"] = 8,
         ["ACST"] = 9.5, ["ACDT"] = 10.5, ["AEST"] = 10, ["AEDT"] = 11, ["NZST"] = 12, ["NZDT"] = 13,
+        ["IST"] = 5.5,
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     private static readonly FrozenDictionary<string, string> _regions = new Dictionary<string, string>

@@ -103,9 +103,9 @@ public static class VendorMapping
     private static VendorEvents ReadProducts(Record[] rows, VendorOptions options, RowErrors errors)
     {
         var catalogue = new Catalogue { IdsByVariant = options.ProductIds.ToDictionary() };
-        catalogue.AddListing(rows, errors);
+        catalogue.AddFromFile(rows, errors);
         var products = new List<ReadOnlyMemory<byte>>();
-        foreach (var product in catalogue.Listings)
+        foreach (var product in catalogue.FromFiles)
         {
             product["backfill"] = options.Backfill;
             if (options.ShopUrl is { } shop && !rows[0].Table.Has("link"))

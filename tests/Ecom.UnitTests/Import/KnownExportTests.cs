@@ -89,7 +89,7 @@ public sealed class KnownExportTests : IDisposable
             Status                | active |       |     | draft
             """));
 
-        Assert.Equal((2, 3), history.Catalogue.Listed);
+        Assert.Equal((2, 3), history.Catalogue.InFiles);
         var products = ShopFiles.Products(history);
         Assert.Equal(
             ["MUG", "TEE-M", "TEE-S"], products.Select(product => product.GetProperty("product_id").GetString()));

@@ -253,7 +253,7 @@ public sealed class ProofTests : IDisposable
             MUG,Home,simple,Mug,4,1,,
             """);
 
-        Assert.Equal((2, 3), history.Catalogue.Listed);
+        Assert.Equal((2, 3), history.Catalogue.InFiles);
         Assert.Equal(
             "B-CAP CAP {Blue} Hats 5; CAP-R CAP {Red} Hats 3; MUG - - - 1",
             ShopFiles.Show(ShopFiles.Products(history), "product_id group options category stock"));

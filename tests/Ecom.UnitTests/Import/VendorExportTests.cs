@@ -29,7 +29,7 @@ public sealed class VendorExportTests : IDisposable
         ]);
 
         var match = Report(history).CatalogueMatch!;
-        Assert.Equal((2, 3), history.Catalogue.Listed);
+        Assert.Equal((2, 3), history.Catalogue.InFiles);
         Assert.Equal((3, 2, "Old hat"), (match.SoldLines, match.MatchedLines, match.Unknown.Single()));
     }
 

@@ -2,10 +2,18 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>Reads the rows of a table of returns as refunds of their order.</summary>
-public static class ListedReturns
+/// <summary>Reads the rows of a table of returns, and an order's negative rows, as refunds of that order.</summary>
+public static class ReturnRows
 {
-    public static bool IsReturn(Record row) => row.Flag(Targets.IsReturn) == true;
+    // Refunds add up only with those of the same reporter, and the shop's connector may report these too.
+    private const string NegativeRows = "negative-rows";
+
+    // A till stamps each line, so a voucher can be a little later than the goods.
+    private static readonly TimeSpan _checkout = TimeSpan.FromHours(1);
+
+    /// <summary>Returns those rows of an order that are refunds.</summary>
+    public static Record[] Find(IReadOnlyList<Record> rows) =>
+        [.. rows.Where(row => IsReturn(row) || IsNegativeRow(row, rows))];
 
     /// <summary>Returns the order with its refunds, unless its own rows report a larger amount.</summary>
     public static ShopOrder AddTo(ShopOrder order, IReadOnlyList<Record> rows, RowErrors errors)
@@ -27,12 +35,63 @@ public static class ListedReturns
         return total == 0 || total < (order.Refunded ?? order.Returned.Sum(line => line.Amount)) ? order : order with
         {
             Refunds = refunds, Refunded = total, Returned = [], IsRefunded = false, RefersToOrder = !order.IsSold,
-            RefundSource = rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name,
+            RefundSource = IsReturn(rows[0]) ? rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name : NegativeRows,
+        };
+    }
+
+    private static bool IsReturn(Record row) => row.Flag(Targets.IsReturn) == true;
+
+    // A line with a price and a negative quantity is a returned product, which the order's reader handles.
+    private static bool IsNegativeRow(Record row, IReadOnlyList<Record> order)
+    {
+        var table = row.Table;
+        if (GetAmount(row) is not < 0 || row.IsRejected || table.Has(Targets.Event) || table.Has(Targets.Refunds)
+            || row[Targets.Type] == OrderState.None || StatedFacts.IsCharge(row))
+        {
+            return false;
+        }
+
+        var sales = order.Where(other => other.Table == table && GetAmount(other) > 0);
+        return !table.Has(Targets.Price) && !table.Has(Targets.LinePrice)
+            ? table.Has(Targets.Product) || sales.Any()
+            : (GetOrderAmount(row) < 0 || GetNumber(row, Targets.Quantity) is not < 0)
+                && GetTime(row) - sales.Min(GetTime) > _checkout;
+
+        static DateTimeOffset? GetTime(Record row) => row.Time(Targets.Time, new RowErrors());
+    }
+
+    private static decimal? GetNumber(Record row, string target) =>
+        row[target] is null ? null : row.Number(target, new RowErrors());
+
+    private static decimal? GetOrderAmount(Record row) => GetNumber(row, "total") ?? GetNumber(row, "subtotal");
+
+    private static decimal? GetAmount(Record row) => GetOrderAmount(row) is < 0 and var amount ? amount
+        : GetNumber(row, Targets.Price) ?? GetNumber(row, Targets.LinePrice) ?? GetOrderAmount(row);
+
+    // Such a row may repeat the goods of its order. Only a negative quantity says what came back.
+    private static ShopRefund ReadNegative(ShopOrder order, string id, Record[] rows, RowErrors errors)
+    {
+        var areLines = rows[0].Table.Has(Targets.Product) && rows[0].Table.Mapping.Packed is null;
+        var amount = GetOrderAmount(rows[0]) is not < 0
+            ? rows.Sum(row => GetAmount(row) * (row[Targets.Price] is null ? 1
+                : Math.Max(1, GetNumber(row, Targets.Quantity) ?? 1)))
+            : rows.DistinctBy(row => areLines ? 0 : row.Line).Sum(GetOrderAmount);
+        var back = Array.FindAll(rows, row => GetNumber(row, Targets.Quantity) < 0 && row[Targets.Product] is not null);
+        var units = back.Sum(row => GetNumber(row, Targets.Quantity));
+        return new ShopRefund($"{order.Id}-{id}", rows.Time(Targets.Time, errors), -amount ?? 0)
+        {
+            Lines = Array.ConvertAll(back, row => new RefundedLine(
+                ShopLine.ToProductId(row[Targets.Product]!), -GetNumber(row, Targets.Quantity) ?? 0, amount / units ?? 0)),
         };
     }
 
     private static ShopRefund Read(ShopOrder order, string id, Record[] rows, RowErrors errors)
     {
+        if (!IsReturn(rows[0]))
+        {
+            return ReadNegative(order, id, rows, errors);
+        }
+
         var parts = Array.ConvertAll(rows, row => ReadPart(order, row, errors));
         var amount = parts.Sum(part => part.Amount);
         var value = parts.Sum(part => part.Line?.Price * part.Line?.Quantity ?? part.Amount);

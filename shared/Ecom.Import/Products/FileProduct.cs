@@ -4,9 +4,11 @@ using Ecom.Import.Orders;
 namespace Ecom.Import.Products;
 
 /// <summary>Converts the variants of a product in a file to the format of <c>PUT /v1/products/bulk</c>.</summary>
-public sealed class ListedProduct
+public sealed class FileProduct
 {
     internal const string StockByLocation = "stock_by_location";
+
+    private const string Surcharge = "surcharge";
 
     private static readonly string[] _hiding = ["hidden", "unpublished", "unsearchable"];
 
@@ -14,12 +16,15 @@ public sealed class ListedProduct
     private readonly Record? _parent;
 
     /// <param name="rows">All rows of the product. Name, brand and category may appear in only one of them.</param>
-    public ListedProduct(IReadOnlyList<Record> rows)
+    public FileProduct(IReadOnlyList<Record> rows)
     {
         _parent = rows.LastOrDefault(IsParent);
         _rows = [.. rows.OrderByDescending(row => row == _parent)];
         var variants = Array.FindAll(_rows, row => !IsParent(row) && IsVariant(row));
-        Variants = variants.Length > 0 || _parent is not null ? variants : [rows.With(Targets.Product) ?? rows[0]];
+
+        // WooCommerce can list the variants later, but Wix sells a parent that has none.
+        Variants = variants.Length > 0 || (_parent is not null && !_parent.Table.Has(Surcharge)) ? variants
+            : [rows.With(Targets.Product) ?? rows[0]];
     }
 
     /// <summary>The rows of what can be bought, without those of the parent and of further images.</summary>
@@ -32,8 +37,10 @@ public sealed class ListedProduct
     /// <summary>Returns the id of a variant as its orders have it: its code, or else its name.</summary>
     public string GetId(Record row) => row[Targets.Product] switch
     {
-        // WooCommerce's API shows the parent's code on a variation that has none.
-        { } code => code == _parent?[Targets.Product] ? row[Targets.VariantId] ?? code : code,
+        { } code when row == _parent || code != _parent?[Targets.Product] => code,
+
+        // WooCommerce's API and Wix show the parent's code on a variant that has none.
+        { } code when row[Targets.VariantId] is not null || row["variant"] is null => row[Targets.VariantId] ?? code,
         _ when row.Key.Length > 0 && row.Table.Mapping.Fields.ContainsKey(Targets.Product)
             && ProductDetails.GetName(row, _rows) is { } name => ShopLine.ToProductId(name),
         _ => row.Key,
@@ -44,7 +51,7 @@ public sealed class ListedProduct
     {
         var name = ProductDetails.GetName(row, _rows);
         var group = _parent?[Targets.Product] ?? row[Targets.Group];
-        var isVariant = group is not null && Variants.Any(other => GetId(other) != group);
+        var isVariant = group is not null && row != _parent && Variants.Any(other => GetId(other) != group);
         var description = ProductDetails.ToPlainText(Inherit("description"));
         var product = new Dictionary<string, object?>
         {
@@ -61,8 +68,10 @@ public sealed class ListedProduct
             ["description"] = description == name ? null : description,
             ["image_url"] = ProductDetails.GetCardImage(row["image"] ?? _rows.First("groupImage") ?? _parent?["image"]),
             ["url"] = ProductDetails.GetFirstUrl(Inherit("link")),
-            ["price"] = row.Number(Targets.Price, errors),
+            ["price"] = ReadPrice(row, errors),
             ["cost"] = row.Number("cost", errors),
+            ["type"] = Inherit(StatedFacts.Kind) is (StatedFacts.GiftCard or "tip" or "shipping" or "fee") and var kind
+                ? kind : null,
             ["currency"] = row.Currency(),
             ["active"] = _parent?.Flag("active") == false ? false
                 : (row["active"] is null ? _rows.With("active") : row)?.Flag("active", errors),
@@ -97,11 +106,24 @@ public sealed class ListedProduct
         string? Inherit(string field) => row[field] ?? _rows.First(field);
     }
 
+    private decimal? ReadPrice(Record row, RowErrors errors)
+    {
+        if (!row.Table.Has(Surcharge))
+        {
+            return row.Number(Targets.Price, errors);
+        }
+
+        var price = _rows.Number(Targets.Price, errors) + (row.Number(Surcharge, errors) ?? 0);
+        var discount = _rows.Number(Targets.Discount, errors) ?? 0;
+        var off = _rows.First("discountType") == "percent" ? price * discount / 100 : discount;
+        return price - off is { } reduced ? Math.Max(0, decimal.Round(reduced, 2)) : null;
+    }
+
     // A variation of WooCommerce says "visible" even if its parent is hidden.
     private bool IsHidden(Record row, string field) =>
         new[] { _parent, row[field] is null ? _rows.With(field) : row }.Any(one => one?.Flag(field) == true);
 
-    private static bool IsParent(Record row) => row[Targets.Type] == OrderState.None && !row.Table.Mapping.IsCommon;
+    internal static bool IsParent(Record row) => row[Targets.Type] == OrderState.None && !row.Table.Mapping.IsCommon;
 
     // A row without a price is a parent or a further image, unless it names a variant or a location.
     private static bool IsVariant(Record row) => row[Targets.Product] is null

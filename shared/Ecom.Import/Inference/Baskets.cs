@@ -1,0 +1,92 @@
+using System.Text.RegularExpressions;
+using Ecom.Import.Mappings;
+
+namespace Ecom.Import.Inference;
+
+/// <summary>Finds, by its values alone, a product column that has several lines of an order in one cell.</summary>
+internal static partial class Baskets
+{
+    private const int MinBaskets = 3;
+    private const double MinAgreement = 0.9;
+
+    private static readonly string[] _separators = ["，", "、", "\n", "|", ";", ",", "+"];
+
+    /// <summary>Returns whether the cells are lists such as "2× Mug, 1× Tee".</summary>
+    public static bool HasCounts(SampledColumn column) => FindCounted(column, needsBasket: false) is not null;
+
+    public static void Detect(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
+    {
+        if (draft.Mapping.Packed is { } saved && saved.In.Names[0] != draft.Product?.Name
+            && draft.IsAnswered(Targets.Product))
+        {
+            draft.Mapping = draft.Mapping with { Packed = null };
+        }
+
+        var mayHaveLines = !draft.IsFixed && parts.Count == 1 && draft.Lacks(Targets.Product, Targets.Name);
+        var column = mayHaveLines ? draft.Unused.FirstOrDefault(HasCounts) : draft.Product;
+        if (column is null || draft.Mapping.Packed is not null
+            || (FindCounted(column, draft[Targets.Quantity] is not null) ?? FindListed(draft, column)) is not { } packed)
+        {
+            return;
+        }
+
+        draft.Mapping = draft.Mapping with { Packed = packed };
+        draft.Replace(Targets.Name, null);
+        draft.Replace(Targets.Product, column);
+        if (packed.Line is not null)
+        {
+            draft.Replace(Targets.Quantity, null);
+        }
+
+        draft.Notes.Add($"{column.Name} lists the products of an order in one cell.");
+    }
+
+    // Products are also called "2 x 4 timber" and "Poster 30 x 40", so some forms need a cell with several lines.
+    private static PackedLines? FindCounted(SampledColumn column, bool needsBasket)
+    {
+        var isLeading = column.Mostly(CountFirst().IsMatch);
+        var between = column.Filled.SelectMany(cell => (isLeading ? NextCount() : CountLast()).Matches(cell))
+            .CountBy(found => found.Groups[1].Value).OrderByDescending(one => one.Value).FirstOrDefault().Key;
+        var sign = column.Mostly(cell => cell.Contains('×')) ? '×' : 'x';
+        var isCounted = isLeading ? between is not null || !needsBasket
+            : between is not null && column.Mostly(cell => EndsWithCount().IsMatch(cell) || CountLast().IsMatch(cell));
+        return !isCounted ? null : new PackedLines
+        {
+            In = new Columns([column.Name]),
+            Between = between ?? ", ",
+            Line = isLeading ? $"{{quantity}} {sign} {{product}}" : $"{{product}} {sign} {{quantity}}",
+        };
+    }
+
+    // Names can contain any separator, so another column must state the number of parts.
+    private static PackedLines? FindListed(MappingDraft draft, SampledColumn column)
+    {
+        var between = Array.Find(_separators, separator =>
+        {
+            var parts = Array.ConvertAll(
+                column.Values, cell => cell?.Length < TableSample.MaxValueLength ? cell.Split(separator).Length : 0);
+            return parts.Count(count => count > 1) >= MinBaskets
+                && draft.Sample.Columns.Any(other => other.IsInteger && AreEqual(parts, other.Numbers));
+        });
+        return between is null ? null
+            : new PackedLines { In = new Columns([column.Name]), Between = between, SharesQuantity = true };
+
+        static bool AreEqual(int[] parts, double?[] counts)
+        {
+            var rows = parts.Zip(counts).Where(row => row is ( > 1, _) or (1, > 1)).ToArray();
+            return rows.Count(row => row.First == row.Second) >= rows.Length * MinAgreement;
+        }
+    }
+
+    [GeneratedRegex(@"^-?\d+ ?(×|x )")]
+    private static partial Regex CountFirst();
+
+    [GeneratedRegex(@"(, ?|[;|+，\n])\s*-?\d+ ?(×|x )")]
+    private static partial Regex NextCount();
+
+    [GeneratedRegex(@"(?:×| x) ?\d+\s*?(, |[;|，\n])\s*\S")]
+    private static partial Regex CountLast();
+
+    [GeneratedRegex(@"(×| x) ?\d+$")]
+    private static partial Regex EndsWithCount();
+}
