@@ -61,6 +61,10 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
         minor is { } amount ? Locale.Money(amount, currency ?? Currency) : None;
 
     /// <summary>Adds the shop's currency to a number that is already text.</summary>
+    /// <summary>Formats an amount that is given in major units.</summary>
+    public string Major(decimal amount, string? currency) =>
+        Money((double)amount * Math.Pow(10, GetDigits(currency)), currency);
+
     public string AddCurrency(string number) => Locale.AddCurrency(number, Currency);
 
     public decimal ToMajor(double minor, string? currency = null) =>

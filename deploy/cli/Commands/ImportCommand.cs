@@ -164,7 +164,7 @@ internal static class ImportCommand
         var warnings = report.Proof?.Warnings ?? [];
         ImportPrompts.Write(reader.OpenQuestions is []
             ? warnings.SelectMany(warning => $"Warning: {Questions.Describe(warning)}".Split('\n'))
-            : ["These figures assume the suggested answers to the open questions."]);
+            : ["These figures are provisional, because questions are open."]);
         if (ImportPrompts.CanPrompt && !parsed.GetValue(_yes) && ImportPrompts.Review(reader, warnings, answers))
         {
             return null;

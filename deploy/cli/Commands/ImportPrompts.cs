@@ -1,6 +1,7 @@
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Spectre.Console;
+using static Ecom.Import.Reading.HistoryDisplay;
 
 namespace Ecom.Cli.Commands;
 
@@ -83,8 +84,4 @@ internal static class ImportPrompts
     private static string Choose(string title, IEnumerable<string> choices, Func<string, string> describe) =>
         AnsiConsole.Prompt(new SelectionPrompt<string>().Title(Markup.Escape(ToPlainText(title))).PageSize(20)
             .UseConverter(choice => Markup.Escape(ToPlainText(describe(choice)))).AddChoices(choices));
-
-    // Text from a file must not control the terminal.
-    private static string ToPlainText(string text) =>
-        string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
 }

@@ -189,7 +189,9 @@ internal static class AmountInference
             return;
         }
 
-        var named = isPrice && draft.Mapping.Packed is null ? Unit : IsOrderTotal(draft, column) ? Order : Line;
+        var isWhole = IsOrderTotal(draft, column)
+            || (draft.Product is null && draft[Targets.Order] is not null && !VariesWithinOrders(draft, column));
+        var named = isPrice && draft.Mapping.Packed is null ? Unit : isWhole ? Order : Line;
         var isClear = isPrice || draft[Targets.Quantity] is null || FieldNames.Rank(column, Targets.LinePrice) >= 0;
         if (isAnswered && isClear && draft.FindAnswer(ScopeQuestion) is null)
         {
@@ -197,7 +199,10 @@ internal static class AmountInference
             return;
         }
 
-        var likely = named == Order ? Order : FindScope(draft, column, 1) ?? (isClear ? named : null);
+        // Many exports call the amount of a line its price, so that word alone suggests nothing.
+        var isDoubtful = !isClear || (named == Unit && FieldNames.Rank(column, Targets.Price) is null
+            && draft[Targets.Quantity]?.Numbers.Max() > 1);
+        var likely = named == Order ? Order : FindScope(draft, column, 1) ?? (isDoubtful ? null : named);
         draft.Settle(SetAmount(draft, column, AskForScope(draft, column, likely)));
     }
 

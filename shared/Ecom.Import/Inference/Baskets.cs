@@ -41,7 +41,7 @@ internal static partial class Baskets
         draft.Notes.Add($"{column.Name} lists the products of an order in one cell.");
     }
 
-    // Products are also called "2 x 4 timber" and "Poster 30 x 40", so some forms need a cell with several lines.
+    // Products are also called "2 x AA battery" and "Poster 30 x 40", so some forms need a cell with several lines.
     private static PackedLines? FindCounted(SampledColumn column, bool needsBasket)
     {
         var isLeading = column.Mostly(CountFirst().IsMatch);
@@ -54,7 +54,8 @@ internal static partial class Baskets
         {
             In = new Columns([column.Name]),
             Between = between ?? ", ",
-            Line = isLeading ? $"{{quantity}} {sign} {{product}}" : $"{{product}} {sign} {{quantity}}",
+            Line = !isLeading ? $"{{product}} {sign} {{quantity}}"
+                : $"{{quantity}} {sign} {{product}}" + (column.Mostly(EndsWithPrice().IsMatch) ? " ({listPrice})" : ""),
         };
     }
 
@@ -78,7 +79,7 @@ internal static partial class Baskets
         }
     }
 
-    [GeneratedRegex(@"^-?\d+ ?(×|x )")]
+    [GeneratedRegex(@"^-?\d+ ?(×|x )\s*[^\d\s]")]
     private static partial Regex CountFirst();
 
     [GeneratedRegex(@"(, ?|[;|+，\n])\s*-?\d+ ?(×|x )")]
@@ -86,6 +87,9 @@ internal static partial class Baskets
 
     [GeneratedRegex(@"(?:×| x) ?\d+\s*?(, |[;|，\n])\s*\S")]
     private static partial Regex CountLast();
+
+    [GeneratedRegex(@"\((\p{Sc} ?[\d.,]+|[\d.,]+ ?\p{Sc})\)$")]
+    private static partial Regex EndsWithPrice();
 
     [GeneratedRegex(@"(×| x) ?\d+$")]
     private static partial Regex EndsWithCount();

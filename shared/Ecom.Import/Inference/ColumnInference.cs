@@ -155,14 +155,14 @@ internal static class ColumnInference
 
     private static void AskForOrder(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
     {
-        AskIfLikely(draft, Targets.Order,
-            draft.Find(Targets.Order, isLoose: true) ?? draft.Unused.FirstOrDefault(column => column.Is("id"))
-                ?? FindRelated(draft, Targets.Order)
-                ?? FindIds(draft).FirstOrDefault(column => HasOneTimeEach(draft, column)),
+        var basket = draft.Unused.FirstOrDefault(Baskets.HasCounts);
+        var number = draft.Find(Targets.Order, isLoose: true) ?? draft.Unused.FirstOrDefault(column => column.Is("id"))
+            ?? FindRelated(draft, Targets.Order)
+            ?? FindIds(draft).FirstOrDefault(column => HasOneTimeEach(draft, column));
+        AskIfLikely(draft, Targets.Order, number == basket ? null : number,
             "Without one, the rows of one customer at one time are an order.", needsSuggestion: true);
         var person = FindPerson(draft);
-        var product = draft.Unused.FirstOrDefault(Baskets.HasCounts)
-            ?? draft.Find(Targets.Product, true) ?? draft.Find(Targets.Name, true);
+        var product = basket ?? draft.Find(Targets.Product, true) ?? draft.Find(Targets.Name, true);
         if (draft[Targets.Time] is not null && parts.All(part => part.Lacks(Targets.Customer, Targets.Email)))
         {
             draft.Fill(Targets.Email, person?.Mostly(CellValues.IsEmail) == true ? person : null);

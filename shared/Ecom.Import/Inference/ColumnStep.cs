@@ -52,7 +52,8 @@ internal sealed class ColumnStep(MappingDraft draft)
         [
             Column("Buyer", "No column", Targets.Customer, Targets.Email),
             Column("Discount", "No column", Targets.Discount, discountId, discount),
-            Choice("The discount is", DiscountInference.QuestionId, meaning, DiscountInference.Meanings),
+            discount is null ? null
+                : Choice("The discount is", DiscountInference.QuestionId, meaning, DiscountInference.Meanings),
             Column("Shipping", "No column", "shipping", "lineShipping", OptionalFields.Shipping),
             Column("Tax added to prices", "No column", "tax", "lineTax"),
             draft[OptionalFields.Tax] is null ? null : Column("Tax within prices", "No column", OptionalFields.Tax),

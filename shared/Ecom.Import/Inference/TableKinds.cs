@@ -41,9 +41,10 @@ internal static class TableKinds
     public static void Ask(MappingDraft draft)
     {
         var columns = draft.Sample.Columns;
-        var mayBePriceList = Has(draft.Sample, Targets.Price) && !Has(draft.Sample, Targets.Quantity, Targets.Customer);
-        var suggested = !columns.Any(column => column.IsTime) ? (Has(draft.Sample, Targets.Price) ? "products" : null)
-            : mayBePriceList ? null
+        var hasTime = columns.Any(column => column.IsTime);
+        var isPriceList = !hasTime || (!Has(draft.Sample, Targets.Quantity, Targets.Customer) && columns[0].IsUnique);
+        var suggested = isPriceList && Has(draft.Sample, Targets.Price) ? (hasTime ? null : "products")
+            : !hasTime ? null
             : Has(draft.Sample, "rating") || Has(draft.Sample, Targets.Event) ? "events" : "orders";
         Ask(draft, "This is no known export. What are its rows?", suggested);
     }

@@ -67,8 +67,12 @@ internal sealed class TableSample
             .Where(rows => rows.Key is not null && rows.Count() > 1).Select(rows => rows.ToArray()),
     ];
 
-    private static string? GetCell(TableReader row, int column) => CellValues.IsMissing(row[column]) ? null
-        : row[column][..Math.Min(row[column].Length, MaxValueLength)].ToString();
+    private static string? GetCell(TableReader row, int column)
+    {
+        // Exports put an apostrophe before a minus sign, so that spreadsheets don't see a formula.
+        var cell = row[column] is ['\'', '-', ..] ? row[column][1..] : row[column];
+        return CellValues.IsMissing(cell) ? null : cell[..Math.Min(cell.Length, MaxValueLength)].ToString();
+    }
 
     private static string? GetFirstValue(TableReader row) =>
         Enumerable.Range(0, row.Count).Select(column => GetCell(row, column)).FirstOrDefault(cell => cell is not null);

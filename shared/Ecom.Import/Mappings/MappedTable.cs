@@ -108,6 +108,9 @@ public sealed class MappedTable
     /// <summary>Sentences for the summary about what was inferred from the table.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>Whether questions are open, so that the table is only read for a preview.</summary>
+    public bool IsProvisional { get; set; }
+
     /// <summary>Whether identical rows of an order count.</summary>
     public RepeatedRows RepeatedRows { get; set; }
 
@@ -301,7 +304,7 @@ public sealed class MappedTable
         var values = rows.Error is null ? Array.ConvertAll(_fields, ReadField) : null;
         var isOrder = values is not null && (Has(Targets.Event)
             ? GetValue(Targets.Event, values).Translated is "order" or "refund" : Mapping.Holds == RecordKind.Orders);
-        var order = isOrder ? _keys.Find(RecordKind.Orders, values!) : null;
+        var order = isOrder ? _keys.Find(RecordKind.Orders, values!, rows.Line) : null;
         return order is null ? null : new Record(this, rows.Line, RecordKind.Orders, order, values!)
         {
             IsRejected = true,
@@ -363,7 +366,7 @@ public sealed class MappedTable
         }
 
         _isTotal = _keys.IsTotalRow(values);
-        return _isTotal ? null : new Record(this, line, kind, _keys.Find(kind, values) ?? "", values);
+        return _isTotal ? null : new Record(this, line, kind, _keys.Find(kind, values, line) ?? "", values);
     }
 
     // A transaction report uses the same columns for sales and refunds. A refund with an amount has no lines.

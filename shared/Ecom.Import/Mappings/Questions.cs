@@ -30,6 +30,8 @@ public sealed record FormatPrompt(string Text, string Option, IReadOnlyList<stri
 /// <param name="answers">Answers by id. An id without a file name applies to all files.</param>
 public sealed class Questions(IReadOnlyDictionary<string, string> answers)
 {
+    private const int MaxShownChoices = 12;
+
     private readonly List<FormatPrompt> _open = [];
 
     /// <summary>The questions that have no valid answer.</summary>
@@ -92,6 +94,8 @@ public sealed class Questions(IReadOnlyDictionary<string, string> answers)
             .Replace("'", @"'\''", StringComparison.Ordinal);
         var choices = question.Choices.Select(choice => question.Labels.GetValueOrDefault(choice, choice) is var label
             && label.StartsWith(choice, StringComparison.Ordinal) ? label : $"{choice}: {label}");
+        choices = question.Choices.Count <= MaxShownChoices + 2 ? choices
+            : [.. choices.Take(MaxShownChoices), "…", choices.Last()];
         return $"{question.Text}\n    {string.Join("\n    ", choices)}\n  Say {question.Option} '{answer}'.";
     }
 }

@@ -12,20 +12,25 @@ internal sealed class RowKeys(MappedTable table)
     private static readonly string[] _orderFields = [Targets.Time, Targets.Customer, Targets.Email];
 
     private string? _lastOrder;
+    private (string? Key, int Line, int Number) _lastBasket;
+
+    // Each row has all goods and the amount of an order.
+    private bool HasWholeOrders => table.Mapping is { IsCommon: true, Holds: RecordKind.Orders } mapping
+        && !table.Has(Targets.Price) && !table.Has(Targets.LinePrice) && (table.Has("total") || table.Has("subtotal"))
+        && (mapping.Packed is not null || !mapping.Fields.Keys.Any(key => key is Targets.Product or Targets.Name));
 
     /// <summary>Returns the key of the next row; null if it has none.</summary>
-    public string? Find(RecordKind kind, string?[] values)
+    public string? Find(RecordKind kind, string?[] values, int line)
     {
         return kind switch
         {
             RecordKind.Products => Value(Targets.Group) ?? Value(Targets.Product) ?? Value(Targets.Name),
             RecordKind.Customers => Person(),
+            RecordKind.Orders when table.DerivesOrders && HasWholeOrders =>
+                Number(Derive([Person(), Value(Targets.Time), Value("total") ?? Value("subtotal")]), line),
             RecordKind.Orders when table.DerivesOrders => Derive(
                 (Person() ?? Value(Targets.Visitor)) is { } buyer && !CellValues.IsAnonymous(buyer)
-                    ? [buyer, Value(Targets.Time)]
-                    : table.Mapping is { IsCommon: true, Packed: not null }
-                        ? [Value(Targets.Time), Value("total") ?? Value("subtotal")]
-                    : values.Order(StringComparer.Ordinal)),
+                    ? [buyer, Value(Targets.Time)] : values.Order(StringComparer.Ordinal)),
             RecordKind.Orders when table.Mapping.Holds == RecordKind.Orders => ResolveOrder(values),
             RecordKind.Orders => Value(Targets.Order),
             _ => null,
@@ -56,6 +61,14 @@ internal sealed class RowKeys(MappedTable table)
     // The same purchase gets the same number in every export, and the number does not show the buyer.
     private static string Derive(IEnumerable<string?> parts) => Convert.ToHexStringLower(
         SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts.OfType<string>()))), 0, DerivedIdBytes);
+
+    // Rows that follow each other with the same buyer, time and amount are still separate orders.
+    private string Number(string key, int line)
+    {
+        var number = _lastBasket.Key != key ? 0 : _lastBasket.Number + (_lastBasket.Line == line ? 0 : 1);
+        _lastBasket = (key, line, number);
+        return number == 0 ? key : $"{key}-{number + 1}";
+    }
 
     // Some programs, and spreadsheets with merged cells, give the order number only in the first row.
     private string? ResolveOrder(string?[] values)

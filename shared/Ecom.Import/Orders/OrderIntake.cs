@@ -92,7 +92,8 @@ public sealed class OrderIntake(
             return;
         }
 
-        if (state.Status is not (null or OrderState.Sale or OrderState.Refund))
+        // The owner must see the orders to check the columns, before the statuses are explained.
+        if (state.Status is not (null or OrderState.Sale or OrderState.Refund) && !rows[0].Table.IsProvisional)
         {
             figures.AddUnread(lines);
             errors.Add(state.StatusSource!.Value.Row,

@@ -29,10 +29,13 @@ public sealed class OrderReader(People people, Catalogue catalogue)
         }
 
         // Without line prices, the units share the order's amount, which would otherwise not count as sales.
-        var (goods, units) = (order.Goods + (order.Discount ?? 0), order.Sold.Sum(line => line.Quantity));
-        var lines = order.Sold.Select(line =>
-            line with { Amount = decimal.Round(goods * line.Quantity / units, 2), IsShare = order.Sold.Count > 1 })
-            .ToArray();
+        var hasWeights = order.Sold.All(line => line.ListPrice > 0);
+        decimal Weigh(ShopLine line) => line.Quantity * (hasWeights ? line.ListPrice!.Value : 1);
+        var (goods, weight) = (order.Goods + (order.Discount ?? 0), order.Sold.Sum(Weigh));
+        var lines = order.Sold.Select(line => line with
+        {
+            Amount = decimal.Round(Weigh(line) / weight * goods, 2), IsShare = order.Sold.Count > 1,
+        }).ToArray();
         if (lines is [.., var last])
         {
             lines[^1] = last with { Amount = Math.Max(0, last.Amount + goods - lines.Sum(line => line.Amount)) };

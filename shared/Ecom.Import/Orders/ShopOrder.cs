@@ -122,7 +122,7 @@ public sealed record ShopLine
     /// <summary>Whether the price in the file already includes all discounts.</summary>
     public bool IsReduced { get; init; }
 
-    /// <summary>Whether the amount is only an even share of the order's, and so no price of the product.</summary>
+    /// <summary>Whether the amount is only a share of the order's, and so no price of the product.</summary>
     public bool IsShare { get; init; }
 
     public decimal? ListPrice { get; init; }

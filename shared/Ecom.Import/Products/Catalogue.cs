@@ -57,7 +57,7 @@ public sealed class Catalogue
     public void AddFromFile(IReadOnlyList<Record> rows, RowErrors errors)
     {
         var product = new FileProduct(rows);
-        var added = 0;
+        var (added, names) = (0, new Dictionary<string, string?>());
         foreach (var row in product.Variants)
         {
             var id = IdsByVariant.GetValueOrDefault(row[Targets.VariantId] ?? "") ?? product.GetId(row);
@@ -81,7 +81,8 @@ public sealed class Catalogue
 
             var item = GetOrAdd(id);
             added += item.Stated is null ? 1 : 0;
-            if (!item.AddFromFile(stated, row))
+            var name = names[id] = names.GetValueOrDefault(id) ?? row[Targets.Name];
+            if (!item.AddFromFile(stated, row) || (row[Targets.Name] ?? name) != name)
             {
                 SharedIds.Add(id);
             }

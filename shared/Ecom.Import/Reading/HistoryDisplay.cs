@@ -11,12 +11,12 @@ public static class HistoryDisplay
     private static readonly CultureInfo _english = CultureInfo.InvariantCulture;
 
     /// <summary>Returns one line per table, followed by the totals.</summary>
-    /// <remarks>
-    /// Control characters are replaced, so that cell values cannot break lines or control the terminal.
-    /// </remarks>
     public static IEnumerable<string> Lines(History history, ImportReport report, ShopSettings shop) =>
-        RawLines(history, report, shop)
-            .Select(line => string.Concat(line.Select(letter => char.IsControl(letter) ? ' ' : letter)));
+        RawLines(history, report, shop).Select(ToPlainText);
+
+    /// <summary>Replaces control characters, so that cell values cannot break lines or control the terminal.</summary>
+    public static string ToPlainText(string text) =>
+        string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
 
     /// <summary>Returns a few orders and the best sellers. They may contain control characters.</summary>
     public static IEnumerable<string> SampleLines(ReadingSample sample)
@@ -139,7 +139,7 @@ public static class HistoryDisplay
 
         if (history.Catalogue.SharedIds is { Count: > 0 } shared)
         {
-            yield return $"{Count(shared.Count, "id")} used by several products, of which one that is for sale is "
+            yield return $"{Count(shared.Count, "id")} used by several products, of which only one is "
                 + $"kept: {Names([.. shared])}";
         }
 

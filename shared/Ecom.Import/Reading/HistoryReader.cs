@@ -80,6 +80,7 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
         _records = NewSort();
         foreach (var table in _tables)
         {
+            table.IsProvisional = OpenQuestions.Count > 0;
             var before = _records.Count;
             var ids = _ids[table] = [.. table.Fields.Where(Targets.IsId).Select(target => new GroupedIds(target))];
             foreach (var record in table.Read((line, reason) => _rejected.Add(table.Number, line, reason)))

@@ -27,7 +27,9 @@ public sealed record ReadingSample(IReadOnlyList<SampleOrder> Orders, int Produc
             TimeZoneInfo.ConvertTime(order.PlacedAt, history.Tables[0].Zone),
             [
                 .. order.Sold.Take(MaxLines).Select(line => new SampleLine(
-                    Shorten(line.Row[Targets.Name] ?? line.Product), line.Quantity, line.IsShare ? null : line.Price)),
+                    line.Product == OrderEvents.UnnamedGoods ? "Goods" : Shorten(line.Row[Targets.Name] ?? line.Product),
+                    line.Quantity,
+                    line.IsShare ? null : line.Price)),
             ],
             Math.Max(0, order.Sold.Count - MaxLines),
             order.Paid,

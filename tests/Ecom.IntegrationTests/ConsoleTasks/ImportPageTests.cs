@@ -26,11 +26,11 @@ public sealed class ImportPageTests(DemoShop shop)
 
         await tab.Page.Locator("[type=file]").SetInputFilesAsync(file);
         await tab.SeeAsync("£180.00");
-        await tab.SeeAsync("i***@shop.example");
-        var price = tab.Page.GetByLabel("Unit price", new() { Exact = true });
-        Assert.Equal(["No column", "Quantity", "Price", id], await price.Locator("option").AllTextContentsAsync());
-        await price.SelectOptionAsync(id);
-        await tab.Button("Update preview", tab.Card("Preview")).ClickAsync();
+        await Expect(tab.Card("Columns").GetByLabel("Buyer")).ToContainTextAsync("i***@shop.example");
+        var amount = tab.Page.GetByLabel("Amount", new() { Exact = true });
+        await Expect(amount).ToContainTextAsync("Price (9.00)");
+        await amount.SelectOptionAsync(id);
+        await tab.Button("Continue").ClickAsync();
         await tab.SeeAsync("£76.00");
         await tab.CheckLayoutAsync("import-preview");
         await tab.Page.GetByLabel("More files will follow").CheckAsync();
@@ -82,7 +82,7 @@ public sealed class ImportPageTests(DemoShop shop)
     }
 
     [Fact]
-    public async Task A_warning_leads_to_a_reading_that_the_file_confirms()
+    public async Task An_added_column_leads_to_a_reading_that_the_file_confirms()
     {
         var text = "Order,Date,Customer ID,SKU,Quantity,Price,Delivery,Order Total\n"
             + "1,2024-03-14,k,MUG,2,10.00,4.50,24.50\n2,2024-04-15,k,JUG,1,7.00,3.00,10.00\n";
@@ -90,8 +90,12 @@ public sealed class ImportPageTests(DemoShop shop)
         await tab.Page.Locator("[type=file]").SetInputFilesAsync(
             new FilePayload { Name = "delivery.csv", MimeType = "text/csv", Buffer = Encoding.UTF8.GetBytes(text) });
         await tab.SeeAsync("contradict this reading");
+        await tab.SeeAsync("2 × MUG at £10.00", tab.Card("Order 1"));
+        await tab.SeeAsync("2 × MUG", tab.Card("Best sellers"));
 
-        await tab.Button("Continue", tab.Card("Warnings")).ClickAsync();
+        await tab.Card("Columns").Locator("summary").ClickAsync();
+        await tab.Card("Columns").GetByLabel("Shipping").SelectOptionAsync("Delivery");
+        await tab.Button("Continue").ClickAsync();
 
         await tab.SeeAsync("own totals confirm this reading");
         await tab.SeeAsync("£24.50", tab.Row("Mar 2024"));

@@ -133,14 +133,12 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await tab.SeeAsync("No imports yet");
         await tab.Page.Locator("[type=file]").SetInputFilesAsync(
             new FilePayload { Name = "till.csv", MimeType = "text/csv", Buffer = CreateTillExport() });
-        await tab.Card("Questions").GetByLabel("What are its rows?").SelectOptionAsync("orders");
-        await tab.Button("Continue").ClickAsync();
-        await tab.SeeAsync("Which column holds the customer id?");
-        await tab.Card("Questions").GetByLabel("the customer id").SelectOptionAsync("Loyalty card");
-        await tab.Card("Questions").GetByLabel("the product id").SelectOptionAsync("Ware");
+        await tab.Card("Columns").GetByLabel("Buyer").SelectOptionAsync("Loyalty card");
+        await tab.Card("Columns").GetByLabel("Product", new() { Exact = true }).SelectOptionAsync("Ware");
         await tab.Page.GetByText("More fields").ClickAsync();
         await tab.Page.GetByLabel(FieldLabels.Get(Targets.Name), new() { Exact = true }).SelectOptionAsync("Wording");
         await tab.Button("Continue").ClickAsync();
+        await tab.SeeAsync("Nothing is imported yet", tab.Card("Preview"));
         await tab.SeeAsync("£15,300.00", tab.Card("Preview"));
         await tab.Button("Start import").ClickAsync();
         await tab.SeeAsync("Already known", tab.Card("Result"));

@@ -156,6 +156,22 @@ public sealed partial class ImportTests
         Assert.Equal(("contradicted", 4m), (report.Proof!.Verdict, report.Sums!.Unexplained));
     }
 
+    [Fact]
+    public async Task A_gift_card_of_an_earlier_catalogue_is_no_sale_and_a_negative_row_counts_once()
+    {
+        await _api.ImportAsync($"SKU,Name,Price,Gift Card\n{_id}-gift,Voucher,25,true\n");
+        var file = $"Order,Date,Customer ID,Items,Total\n{_id}-1,2026-03-01,k,\"1× {_id}-gift, 1× MUG\",50\n"
+            + $"{_id}-1,2026-03-05,k,\"1× MUG, -1× MUG\",-25\n";
+
+        var (first, second) = (await _api.ImportAsync(file), await _api.ImportAsync(file));
+
+        using var admin = ingestion.Service.CreateClient("admin");
+        var order = await admin.GetStringAsync($"/v1/orders/{_id}-1");
+        Assert.Matches("gift_card|\"giftCard\":true", order);
+        Assert.Equal((2, 0), (first.Tally.AcceptedEvents, second.Tally.AcceptedEvents));
+        Assert.EndsWith("5000 2500", await ShowAsync(1), StringComparison.Ordinal);
+    }
+
     private async Task TrackAsync(string @event, int order, int price)
     {
         var properties = new { order_id = $"{_id}-{order}", products = new[] { new { product_id = "MUG", price } } };

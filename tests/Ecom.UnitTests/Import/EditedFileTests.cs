@@ -71,7 +71,7 @@ public sealed class EditedFileTests : IDisposable
         var history = _files.Read($"{Orders}1,90001,\"Big\nred\u001bmug\",1,2026-03-05,5,K1,Spain\n");
 
         Assert.Contains(
-            HistoryDisplay.Lines(history, ShopFiles.Report(history), new ShopSettings("GBP", "UTC")),
+            HistoryDisplay.SampleLines(ReadingSample.Create(history, text => text)).Select(HistoryDisplay.ToPlainText),
             line => line.Contains("Big red mug", StringComparison.Ordinal));
     }
 

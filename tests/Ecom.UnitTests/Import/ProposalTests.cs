@@ -86,7 +86,7 @@ public sealed partial class ProposalTests : IDisposable
     {
         var file = Write("Txn,Day,User ID,SKU,Qty,Each" + Rows);
 
-        Assert.Equal(["amount=Each", "amountPer="], Ask(file));
+        Assert.Equal(["amount=Each", "amountPer=unit"], Ask(file));
         Assert.Equal((2, 2, 47.50m), Totals(Read(file, "amount=Each", "amountPer=unit")));
     }
 
@@ -95,7 +95,7 @@ public sealed partial class ProposalTests : IDisposable
     {
         var file = Write("Txn,Day,SKU,Qty,Price,Sales\n1,2026-03-01,MUG,2,100,260\n2,2026-03-01,TEE,1,20,20\n");
 
-        Assert.Equal(["amount=Sales"], Ask(file));
+        Assert.Equal(["amount=Sales", "amountPer=line"], Ask(file));
         Assert.Equal((2, 0, 280m), Totals(Read(file, "amount=Sales")));
     }
 

@@ -74,17 +74,15 @@ public sealed class VendorExportTests : IDisposable
     }
 
     [Fact]
-    public void Unshipped_cash_on_delivery_is_a_question()
+    public void Unshipped_cash_on_delivery_counts_unless_the_owner_says_otherwise()
     {
         const string File = Orders + """
             #1,2026-03-01,1,Cup,5,5,pending,unfulfilled,Cash on Delivery (COD),,,,,
             #2,2026-03-01,1,Tee,9,9,pending,unfulfilled,Bank Deposit,,,,,
             """;
 
-        var question = Assert.Single(Assert.Throws<SetupException>(() => _files.Read(File)).Prompts);
-
-        Assert.Equal(5, Report(_files.Read(File, Answer(question.Id, "yes"))).Revenue);
-        Assert.Equal(0, Report(_files.Read(File, Answer(question.Id, "no"))).Revenue);
+        Assert.Equal(5, Report(_files.Read(File)).Revenue);
+        Assert.Equal(0, Report(_files.Read(File, Answer("shop.csv:cashOnDelivery", "no"))).Revenue);
     }
 
     [Fact]
