@@ -24,8 +24,8 @@ public sealed record ProductChanged
     public IReadOnlyDictionary<string, string>? Names { get; init; }
 
     /// <summary>
-    /// "goods", "tip", "shipping" or "fee". Anything but goods is published as inactive, without brand, category or
-    /// stock, and is left out of the lines of later orders.
+    /// "goods", "gift_card", "tip", "shipping" or "fee". Anything but goods is published as inactive, without brand,
+    /// category or stock, and is no sale in later orders.
     /// </summary>
     public string Type { get; init; } = "goods";
 

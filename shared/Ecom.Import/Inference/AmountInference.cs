@@ -12,6 +12,7 @@ internal static class AmountInference
     private const string Total = "total";
     private const string Unit = "unit";
     private const string Line = "line";
+    private const string Goods = "goods";
     private const string Order = "order";
     private const double MinAgreement = 0.95;
     private const double Rounding = 0.011;
@@ -21,12 +22,12 @@ internal static class AmountInference
 
     private static readonly OrderedDictionary<string, string> _fields = new()
     {
-        [Unit] = Targets.Price, [Line] = Targets.LinePrice, ["goods"] = "subtotal", [Order] = Total,
+        [Unit] = Targets.Price, [Line] = Targets.LinePrice, [Goods] = "subtotal", [Order] = Total,
     };
 
     public static (string, string)[] Scopes { get; } =
     [
-        (Unit, "One unit"), (Line, "All units in the row"), ("goods", "The order's goods"),
+        (Unit, "One unit"), (Line, "All units in the row"), (Goods, "The order's goods"),
         (Order, "The whole order, with shipping and tax"),
     ];
 
@@ -60,10 +61,11 @@ internal static class AmountInference
         }
     }
 
-    /// <summary>Adds the shipping charge to orders without a total, unless line totals may include it.</summary>
+    /// <summary>Adds the shipping charge, unless a total checks it or line totals may include it.</summary>
     public static void AddShipping(MappingDraft draft, IReadOnlyList<MappingDraft> parts)
     {
-        if (draft[Targets.LinePrice] is null && parts.All(part => part[Total] is null)
+        var isOnlyAmount = parts.Count == 1 && GetAmount(draft).Scope == Order;
+        if (draft[Targets.LinePrice] is null && (isOnlyAmount || parts.All(part => part[Total] is null))
             && draft[OptionalFields.Shipping] is { } charge
             && charge.Numbers.Count(one => one >= 0) == charge.Filled.Length)
         {
@@ -95,7 +97,7 @@ internal static class AmountInference
         static bool IsSteady(double? ratio) => ratio is > 0.998 and < 1.002;
     }
 
-    /// <summary>Returns whether the user has chosen the amount. An answer for all files may not fit a saved one.</summary>
+    /// <summary>Returns whether the user has chosen the amount. A saved mapping may lack that column.</summary>
     public static bool IsAmountAnswered(MappingDraft draft) => draft.FindAnswer(AmountQuestion) is { } answer
         && (!draft.IsFixed || draft.Sample.Columns.Any(column => column.Name == answer));
 
@@ -202,7 +204,8 @@ internal static class AmountInference
         // Many exports call the amount of a line its price, so that word alone suggests nothing.
         var isDoubtful = !isClear || (named == Unit && FieldNames.Rank(column, Targets.Price) is null
             && draft[Targets.Quantity]?.Numbers.Max() > 1);
-        var likely = named == Order ? Order : FindScope(draft, column, 1) ?? (isDoubtful ? null : named);
+        var likely = named == Order ? (column.Terms.Contains("subtotal") ? Goods : Order)
+            : FindScope(draft, column, 1) ?? (isDoubtful ? null : named);
         draft.Settle(SetAmount(draft, column, AskForScope(draft, column, likely)));
     }
 
@@ -332,8 +335,9 @@ internal static class AmountInference
 
         var charges =
             draft.Sample.Columns.Where(one => one.Terms.Overlaps(["tax", "shipping"]) && one.IsNumber).ToArray();
-        if (draft.Recognised is null && !IsAmountAnswered(draft) && totals is [var best, ..] && !reduced.Append(Gross).Any(one => Agrees(best, one)
-            || Agrees(best, row => one(row) + charges.Sum(charge => charge.Numbers[row]))))
+        if (draft.Recognised is null && !IsAmountAnswered(draft) && totals is [var best, ..]
+            && !reduced.Append(Gross).Any(one => Agrees(best, one)
+                || Agrees(best, row => one(row) + charges.Sum(charge => charge.Numbers[row]))))
         {
             AskForAmount(draft, best);
         }

@@ -8,6 +8,7 @@ internal static partial class Baskets
 {
     private const int MinBaskets = 3;
     private const double MinAgreement = 0.9;
+    private const double MinKnown = 0.25;
 
     private static readonly string[] _separators = ["，", "、", "\n", "|", ";", ",", "+"];
 
@@ -24,8 +25,9 @@ internal static partial class Baskets
 
         var mayHaveLines = !draft.IsFixed && parts.Count == 1 && draft.Lacks(Targets.Product, Targets.Name);
         var column = mayHaveLines ? draft.Unused.FirstOrDefault(HasCounts) : draft.Product;
-        if (column is null || draft.Mapping.Packed is not null
-            || (FindCounted(column, draft[Targets.Quantity] is not null) ?? FindListed(draft, column)) is not { } packed)
+        var packed = column is null || draft.Mapping.Packed is not null ? null
+            : FindCounted(column, needsBasket: draft[Targets.Quantity] is not null) ?? FindListed(draft, column);
+        if (column is null || packed is null)
         {
             return;
         }
@@ -59,18 +61,27 @@ internal static partial class Baskets
         };
     }
 
-    // Names can contain any separator, so another column must state the number of parts.
+    // Names can contain any separator, so another column must count the parts, or they must also be sold alone.
     private static PackedLines? FindListed(MappingDraft draft, SampledColumn column)
     {
+        // With a quantity or a price, such a name is that of a bundle.
+        var hasRowPerOrder = (draft[Targets.Quantity] ?? draft[Targets.Price]) is null
+            && draft.Sample.GroupRows(draft[Targets.Order]) is [];
         var between = Array.Find(_separators, separator =>
         {
             var parts = Array.ConvertAll(
                 column.Values, cell => cell?.Length < TableSample.MaxValueLength ? cell.Split(separator).Length : 0);
-            return parts.Count(count => count > 1) >= MinBaskets
-                && draft.Sample.Columns.Any(other => other.IsInteger && AreEqual(parts, other.Numbers));
+            var baskets = parts.Count(count => count > 1);
+            return baskets >= MinBaskets
+                && (draft.Sample.Columns.Any(other => other.IsInteger && AreEqual(parts, other.Numbers))
+                    || (hasRowPerOrder && CountKnown(separator) >= Math.Max(MinBaskets, baskets * MinKnown)));
         });
         return between is null ? null
             : new PackedLines { In = new Columns([column.Name]), Between = between, SharesQuantity = true };
+
+        int CountKnown(string separator) => column.Filled.Count(cell =>
+            cell.Split(separator, StringSplitOptions.TrimEntries) is [_, _, ..] all
+            && all.All(column.Distinct.Contains));
 
         static bool AreEqual(int[] parts, double?[] counts)
         {

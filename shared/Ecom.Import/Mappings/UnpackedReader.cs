@@ -146,7 +146,8 @@ public sealed class UnpackedReader : CellReader
                 line[column] = parts[index][at];
             }
 
-            if (SharedColumn >= 0 && int.TryParse(CellValues.AsCode(row[SharedColumn]!), out var units) && units >= count)
+            if (SharedColumn >= 0 && int.TryParse(CellValues.AsCode(row[SharedColumn]!), out var units)
+                && units >= count)
             {
                 line[SharedColumn] = $"{(units / count) + (at < units % count ? 1 : 0)}";
             }

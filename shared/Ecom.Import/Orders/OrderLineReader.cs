@@ -4,7 +4,7 @@ using Ecom.Import.Products;
 namespace Ecom.Import.Orders;
 
 /// <summary>Reads the lines of an order: the products sold or returned, with quantities and amounts.</summary>
-/// <param name="catalogue">The products of product files, which have the ids of variants and any missing prices.</param>
+/// <param name="catalogue">The catalogue, which has the ids of variants and any missing prices.</param>
 public sealed class OrderLineReader(Catalogue catalogue)
 {
     /// <summary>Reads the order lines among the rows of an order.</summary>

@@ -8,7 +8,7 @@ namespace Ecom.Import.Orders;
 /// Builds an order from its rows in any layout: one row per line, header and line rows, or header rows only.
 /// </summary>
 /// <param name="people">Identifies the customer.</param>
-/// <param name="catalogue">The products of product files, which have the ids of variants and any missing prices.</param>
+/// <param name="catalogue">The catalogue, which has the ids of variants and any missing prices.</param>
 public sealed class OrderReader(People people, Catalogue catalogue)
 {
     private readonly OrderLineReader _lines = new(catalogue);

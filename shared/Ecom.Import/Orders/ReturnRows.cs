@@ -35,7 +35,8 @@ public static class ReturnRows
         return total == 0 || total < (order.Refunded ?? order.Returned.Sum(line => line.Amount)) ? order : order with
         {
             Refunds = refunds, Refunded = total, Returned = [], IsRefunded = false, RefersToOrder = !order.IsSold,
-            RefundSource = IsReturn(rows[0]) ? rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name : NegativeRows,
+            RefundSource = !IsReturn(rows[0]) ? NegativeRows
+                : rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name,
         };
     }
 
@@ -81,7 +82,9 @@ public static class ReturnRows
         return new ShopRefund($"{order.Id}-{id}", rows.Time(Targets.Time, errors), -amount ?? 0)
         {
             Lines = Array.ConvertAll(back, row => new RefundedLine(
-                ShopLine.ToProductId(row[Targets.Product]!), -GetNumber(row, Targets.Quantity) ?? 0, amount / units ?? 0)),
+                ShopLine.ToProductId(row[Targets.Product]!),
+                -GetNumber(row, Targets.Quantity) ?? 0,
+                amount / units ?? 0)),
         };
     }
 

@@ -43,7 +43,7 @@ public sealed class Catalogue
     public bool IsGiftCard(string id) =>
         _items.GetValueOrDefault(id)?.Stated?.GetValueOrDefault("type") is StatedFacts.GiftCard;
 
-    /// <summary>Compares the sold lines with the products of files and of the shop; null if either is missing.</summary>
+    /// <summary>Compares the sold lines with the stated and stored products; null if either is missing.</summary>
     public CatalogueMatch? Match()
     {
         var lines = _items.Values.Sum(item => item.Sales);

@@ -60,8 +60,8 @@ public static class HistoryDisplay
         yield return "  " + proof.Summary;
         foreach (var order in proof.Differences)
         {
-            yield return $"    order {order.Order} in line {order.Line} adds up to {Money(order.Sum)}, and its total is "
-                + Money(order.Total);
+            yield return $"    order {order.Order} in line {order.Line} adds up to {Money(order.Sum)}, "
+                + $"and its total is {Money(order.Total)}";
         }
 
         if (sums.DifferingOrders - proof.Differences.Count is > 0 and var more)
@@ -175,8 +175,8 @@ public static class HistoryDisplay
 
         if (history.Figures.GiftCards > 0)
         {
-            yield return $"gift cards of {Money(history.Figures.GiftCards)} are among these goods, but the sales reports "
-                + "count them only when they are spent";
+            yield return $"gift cards of {Money(history.Figures.GiftCards)} are among these goods, but the "
+                + "sales reports count them only when they are spent";
         }
 
         if (history.Tables.Any(table => table.Export.CountsCashOnDelivery))

@@ -7,7 +7,8 @@ namespace Ecom.Import.Reading;
 /// <param name="Orders">Up to three orders: the earliest, the longest and the largest.</param>
 /// <param name="Products">The number of different products that were sold.</param>
 /// <param name="BestSellers">Up to five products with the most units.</param>
-public sealed record ReadingSample(IReadOnlyList<SampleOrder> Orders, int Products, IReadOnlyList<SampleLine> BestSellers)
+public sealed record ReadingSample(
+    IReadOnlyList<SampleOrder> Orders, int Products, IReadOnlyList<SampleLine> BestSellers)
 {
     private const int MaxLines = 5;
     private const int MaxNameLength = 60;
@@ -27,7 +28,8 @@ public sealed record ReadingSample(IReadOnlyList<SampleOrder> Orders, int Produc
             TimeZoneInfo.ConvertTime(order.PlacedAt, history.Tables[0].Zone),
             [
                 .. order.Sold.Take(MaxLines).Select(line => new SampleLine(
-                    line.Product == OrderEvents.UnnamedGoods ? "Goods" : Shorten(line.Row[Targets.Name] ?? line.Product),
+                    line.Product == OrderEvents.UnnamedGoods ? "Goods"
+                        : Shorten(line.Row[Targets.Name] ?? line.Product),
                     line.Quantity,
                     line.IsShare ? null : line.Price)),
             ],
@@ -48,7 +50,8 @@ public sealed record ReadingSample(IReadOnlyList<SampleOrder> Orders, int Produc
 /// <param name="Total">What the buyer paid, in major units.</param>
 /// <param name="Currency">The currency; null for the shop's.</param>
 public sealed record SampleOrder(
-    string Id, DateTimeOffset PlacedAt, IReadOnlyList<SampleLine> Lines, int MoreLines, decimal Total, string? Currency);
+    string Id, DateTimeOffset PlacedAt, IReadOnlyList<SampleLine> Lines, int MoreLines, decimal Total,
+    string? Currency);
 
 /// <summary>Some units of a product.</summary>
 /// <param name="Product">Its name, or else its id.</param>

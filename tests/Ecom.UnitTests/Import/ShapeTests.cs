@@ -4,7 +4,7 @@ using Ecom.Import.Tables;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Baskets, negative rows and repeated amounts are read under any names, and one step settles the rest.</summary>
+/// <summary>Baskets, negative rows and repeated amounts are read under any names.</summary>
 public sealed class ShapeTests : IDisposable
 {
     private const string Report = """
@@ -61,8 +61,9 @@ public sealed class ShapeTests : IDisposable
     [Theory]
     [InlineData("2026-03-01 10:01", "1 sales, 1 units, 25 - 0")]
     [InlineData("2026-03-09 10:00", "1 sales, 1 units, 30 - 5")]
-    public void A_negative_line_is_a_voucher_at_the_till_and_a_refund_later(string time, string expected) => Assert.Equal(
-        expected, Show(_files.Read($"Order,Date,SKU,Qty,Amount\n1,2026-03-01 10:00,MUG,1,30\n1,{time},BACK,1,-5")));
+    public void A_negative_line_is_a_voucher_at_the_till_and_a_refund_later(string time, string expected) =>
+        Assert.Equal(expected, Show(
+            _files.Read($"Order,Date,SKU,Qty,Amount\n1,2026-03-01 10:00,MUG,1,30\n1,{time},BACK,1,-5")));
 
     [Theory]
     [InlineData("2× Mug, blue, 1× Tee", "3× Mug, blue")]
@@ -71,11 +72,19 @@ public sealed class ShapeTests : IDisposable
     [InlineData("Mug, blue x 2, Tee x 1", "Mug, blue x 3")]
     public void A_cell_of_counted_products_is_split(string basket, string single)
     {
-        var history = _files.Read($"Order,Date,Wibble,Total\n1,2026-03-01,\"{basket}\",30\n2,2026-03-02,\"{single}\",18");
+        var history =
+            _files.Read($"Order,Date,Wibble,Total\n1,2026-03-01,\"{basket}\",30\n2,2026-03-02,\"{single}\",18");
 
         Assert.Equal("2 sales, 6 units, 48 - 0", Show(history));
         Assert.Equal([("Mug, blue", 5), ("Tee", 1)], history.Catalogue.BestSellers);
     }
+
+    [Fact]
+    public void A_list_of_names_that_are_also_sold_alone_is_split() => Assert.Equal(
+        [("Mug", 4), ("Tee", 4)],
+        _files.Read("Txn;Day;Product;Total\n1;2026-03-01;Mug;5\n2;2026-03-01;Tee;9\n"
+            + string.Concat(Enumerable.Range(3, 3).Select(at => $"{at};2026-03-02;Mug, Tee;14\n")))
+            .Catalogue.BestSellers);
 
     [Fact]
     public void Each_basket_without_a_number_is_an_order() => Assert.Equal("3 sales, 5 units, 25 - 0", Show(Preview(
@@ -185,8 +194,9 @@ public sealed class ShapeTests : IDisposable
     [InlineData("Europe/Dublin", 21)]
     public void IST_is_the_time_of_India_outside_Ireland(string zone, int hour)
     {
-        Assert.True(TimeText.TryRead(
-            "Sun, 18 Jul, 2021, 10:38 pm IST", DateOrder.DayFirst, TimeZoneInfo.FindSystemTimeZoneById(zone), out var at));
+        var own = TimeZoneInfo.FindSystemTimeZoneById(zone);
+
+        Assert.True(TimeText.TryRead("Sun, 18 Jul, 2021, 10:38 pm IST", DateOrder.DayFirst, own, out var at));
         Assert.Equal(hour, at.UtcDateTime.Hour);
     }
 
