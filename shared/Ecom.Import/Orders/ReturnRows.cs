@@ -12,8 +12,11 @@ public static class ReturnRows
     private static readonly TimeSpan _checkout = TimeSpan.FromHours(1);
 
     /// <summary>Returns those rows of an order that are refunds.</summary>
-    public static Record[] Find(IReadOnlyList<Record> rows) =>
-        [.. rows.Where(row => IsReturn(row) || IsNegativeRow(row, rows))];
+    public static Record[] Find(IReadOnlyList<Record> rows)
+    {
+        var soldAt = new Lazy<DateTimeOffset?>(() => rows.Where(row => GetAmount(row) > 0).Min(GetTime));
+        return [.. rows.Where(row => IsReturn(row) || IsNegativeRow(row, soldAt))];
+    }
 
     /// <summary>Returns the order with its refunds, unless its own rows report a larger amount.</summary>
     public static ShopOrder AddTo(ShopOrder order, IReadOnlyList<Record> rows, RowErrors errors)
@@ -43,7 +46,7 @@ public static class ReturnRows
     private static bool IsReturn(Record row) => row.Flag(Targets.IsReturn) == true;
 
     // A line with a price and a negative quantity is a returned product, which the order's reader handles.
-    private static bool IsNegativeRow(Record row, IReadOnlyList<Record> order)
+    private static bool IsNegativeRow(Record row, Lazy<DateTimeOffset?> soldAt)
     {
         var table = row.Table;
         if (GetAmount(row) is not < 0 || row.IsRejected || table.Has(Targets.Event) || table.Has(Targets.Refunds)
@@ -52,14 +55,13 @@ public static class ReturnRows
             return false;
         }
 
-        var sales = order.Where(other => other.Table == table && GetAmount(other) > 0);
         return !table.Has(Targets.Price) && !table.Has(Targets.LinePrice)
-            ? table.Has(Targets.Product) || sales.Any()
+            ? table.Has(Targets.Product) || soldAt.Value is not null
             : (GetOrderAmount(row) < 0 || GetNumber(row, Targets.Quantity) is not < 0)
-                && GetTime(row) - sales.Min(GetTime) > _checkout;
-
-        static DateTimeOffset? GetTime(Record row) => row.Time(Targets.Time, new RowErrors());
+                && GetTime(row) - soldAt.Value > _checkout;
     }
+
+    private static DateTimeOffset? GetTime(Record row) => row.Time(Targets.Time, new RowErrors());
 
     private static decimal? GetNumber(Record row, string target) =>
         row[target] is null ? null : row.Number(target, new RowErrors());
