@@ -1,5 +1,4 @@
 using Ecom.Import.Reading;
-using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 
