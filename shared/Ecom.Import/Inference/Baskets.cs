@@ -55,7 +55,7 @@ internal static partial class Baskets
         return !isCounted ? null : new PackedLines
         {
             In = new Columns([column.Name]),
-            Between = between ?? ", ",
+            Between = between?.Replace('\u00a0', ' ') ?? ", ",
             Line = !isLeading ? $"{{product}} {sign} {{quantity}}"
                 : $"{{quantity}} {sign} {{product}}" + (column.Mostly(EndsWithPrice().IsMatch) ? " ({listPrice})" : ""),
         };
@@ -90,18 +90,18 @@ internal static partial class Baskets
         }
     }
 
-    [GeneratedRegex(@"^-?\d+ ?(×|x )\s*[^\d\s]")]
+    [GeneratedRegex(@"^-?\d+\s?(×|x\s)\s*[^\d\s]")]
     private static partial Regex CountFirst();
 
-    [GeneratedRegex(@"(, ?|[;|+，\n])\s*-?\d+ ?(×|x )")]
+    [GeneratedRegex(@"(,\s?|[;|+，\n])\s*-?\d+\s?(×|x\s)")]
     private static partial Regex NextCount();
 
-    [GeneratedRegex(@"(?:×| x) ?\d+\s*?(, |[;|，\n])\s*\S")]
+    [GeneratedRegex(@"(?:×|\sx)\s?\d+\s*?(,\s|[;|，\n])\s*\S")]
     private static partial Regex CountLast();
 
     [GeneratedRegex(@"\((\p{Sc} ?[\d.,]+|[\d.,]+ ?\p{Sc})\)$")]
     private static partial Regex EndsWithPrice();
 
-    [GeneratedRegex(@"(×| x) ?\d+$")]
+    [GeneratedRegex(@"(×|\sx)\s?\d+$")]
     private static partial Regex EndsWithCount();
 }

@@ -128,8 +128,11 @@ public sealed class UnpackedReader : CellReader
         }
 
         var columns = _isSpread ? _columns[..1] : _columns;
-        var parts = Array.ConvertAll(
-            columns, column => Rejoin(row[column]!.Split(between, StringSplitOptions.TrimEntries), between));
+        var unbreakable = between.Replace(' ', '\u00a0');
+        var parts = Array.ConvertAll(columns, column => Rejoin(
+            (between.Length == 0 ? row[column]! : row[column]!.Replace(unbreakable, between, StringComparison.Ordinal))
+                .Split(between, StringSplitOptions.TrimEntries),
+            between));
         var count = parts.Max(one => one[^1].Length == 0 ? one.Length - 1 : one.Length);
         if (Array.Exists(parts, one => one.Length < count))
         {

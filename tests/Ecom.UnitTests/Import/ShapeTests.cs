@@ -67,6 +67,7 @@ public sealed class ShapeTests : IDisposable
 
     [Theory]
     [InlineData("2× Mug, blue, 1× Tee", "3× Mug, blue")]
+    [InlineData("2×\u00a0Mug, blue,\u00a01×\u00a0Tee", "3× Mug, blue")]
     [InlineData("2 x Mug, blue; 1 x Tee", "3 x Mug, blue")]
     [InlineData("2x Mug, blue ($5), 1x Tee ($20)", "3x Mug, blue ($6)")]
     [InlineData("Mug, blue x 2, Tee x 1", "Mug, blue x 3")]
