@@ -45,6 +45,9 @@ internal sealed record Fact
 
     public string? Device { get; init; }
 
+    /// <summary>Whether the bank declined the payment.</summary>
+    public bool Declined { get; init; }
+
     /// <summary>Whether a bot sent the event, so that it is stored but not counted.</summary>
     public bool Robot { get; init; }
 

@@ -7,21 +7,21 @@ namespace Ecom.Lab.Bench.Faults;
 /// </summary>
 /// <param name="trial">The system.</param>
 /// <param name="history">The data that it held before the run.</param>
-/// <param name="payments">Numbers of all payments that were accepted since.</param>
-internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IReadOnlySet<string> payments)
+/// <param name="payments">All payments that were accepted since, by their numbers.</param>
+internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IReadOnlyDictionary<string, Fact> payments)
 {
     private readonly Findings _findings = new();
 
     public async Task<Findings> CheckAsync(CancellationToken cancellation)
     {
         var decisions = await ReadDecisionsAsync(cancellation);
-        foreach (var payment in payments.Where(id => !decisions.ContainsKey(id)))
+        foreach (var payment in payments.Keys.Where(id => !decisions.ContainsKey(id)))
         {
             _findings.Add(Findings.Off, 1, () => $"payment {payment} was never decided");
         }
 
         var stray = decisions.Keys.Count(id =>
-            !payments.Contains(id) && !id.StartsWith(Probes.Prefix, StringComparison.Ordinal));
+            !payments.ContainsKey(id) && !id.StartsWith(Probes.Prefix, StringComparison.Ordinal));
         _findings.Add(Findings.Off, stray, () => $"{stray} decisions on payments that nobody made");
         foreach (var (id, decision) in decisions)
         {
@@ -32,14 +32,20 @@ internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IRead
             _findings.Add(Findings.Off, decision.LacksModel ? 1 : 0, () => $"{id} was decided without the model");
         }
 
-        var raising = decisions
-            .Where(pair => pair.Value is { Decision: not "Allow", Backfill: false })
-            .Select(pair => pair.Key)
-            .ToHashSet();
+        var raising = await decisions.Values.ToAsyncEnumerable()
+            .Where(decision => decision is { Decision: not "Allow", Backfill: false })
+            .Select(decision => decision.PaymentId)
+            .Where(async (id, token) => !await IsLoneDeclineAsync(id, token))
+            .ToHashSetAsync(cancellationToken: cancellation);
         await new AlertOracle(trial, _findings).CheckAsync(raising, cancellation);
         await CheckAnnouncedAsync(decisions.Keys, cancellation);
         return _findings;
     }
+
+    // A declined payment raises an alert only as part of an attack, which depends on the order of arrival.
+    private async Task<bool> IsLoneDeclineAsync(string id, CancellationToken cancellation) =>
+        payments.GetValueOrDefault(id) is { Declined: true }
+        && (await trial.GetAsync("fraud", $"/v1/decisions/{id}", cancellation))["alertId"] is null;
 
     private async Task<Dictionary<string, StoredDecision>> ReadDecisionsAsync(CancellationToken cancellation)
     {

@@ -24,7 +24,7 @@ internal sealed class Oracle(TrialSystem trial, TrialHistory history, Ledger led
         await CheckViewsAsync(findings, cancellation);
 
         var payments = ledger.Facts.Where(fact => fact.Kind == FactKind.Payment)
-            .Select(fact => fact.Reference!).ToHashSet();
+            .DistinctBy(fact => fact.Reference).ToDictionary(fact => fact.Reference!);
         report($"oracle: {payments.Count:N0} payments");
         findings.AddAll(await new FraudOracle(trial, history, payments).CheckAsync(cancellation));
         return findings;

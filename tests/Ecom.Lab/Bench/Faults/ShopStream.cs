@@ -124,6 +124,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             Amount = 100 + _random.Next(20_000),
             Device = ring < 0 ? fact.Device : $"ring-{ring}",
             Card = ring < 0 ? $"card-{fact.Customer}" : $"card-r{ring}-{_random.Next(6)}",
+            Declined = _random.NextDouble() <= (ring < 0 ? 0.05 : 0.5),
         };
         var payment = new Draft("track", "Payment Attempted", fact, new
         {
@@ -132,7 +133,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             amount = fact.Amount / 100m,
             currency = "GBP",
             card_fingerprint = fact.Card,
-            succeeded = _random.NextDouble() > (ring < 0 ? 0.05 : 0.5),
+            succeeded = !fact.Declined,
         }) { At = At() };
         payment = payment with { Fact = fact with { Backfill = _random.NextDouble() < 0.03 } };
         _payments.Add(payment);
