@@ -220,7 +220,13 @@ internal static class AmountInference
     // Returns the field. An order's amount that its rows repeat counts once, even if it was given as that of a line.
     private static string SetAmount(MappingDraft draft, SampledColumn column, string scope)
     {
-        var field = _fields[scope == Line && IsRepeated(draft, column) ? Order : scope];
+        var field = _fields[scope];
+        if (scope == Line && IsRepeated(draft, column))
+        {
+            field = Total;
+            draft.Notes.Add($"{column.Name} is the amount of the whole order, so it counts once.");
+        }
+
         foreach (var other in draft.GetFields(column).Where(ColumnRoles.IsAmount).Append("subtotal"))
         {
             draft.Replace(other, null);
@@ -243,7 +249,18 @@ internal static class AmountInference
     }
 
     private static bool IsOrderTotal(MappingDraft draft, SampledColumn column) => !VariesWithinOrders(draft, column)
-        && (draft.Mapping.Packed is not null || GetBaskets(draft, column).Any());
+        && (draft.Mapping.Packed is not null || (GetBaskets(draft, column).Any() && !HasFlatPrices(draft, column)));
+
+    // The lines of an order are also equal in a shop with flat prices. A product then costs the same in any order.
+    private static bool HasFlatPrices(MappingDraft draft, SampledColumn amount)
+    {
+        var sizes = GetOrders(draft, amount).SelectMany(rows => rows, (rows, row) => (row, rows.Length)).ToDictionary();
+        var products = draft.Sample.GroupRows(draft.Product);
+        return products.Any(rows => rows.DistinctBy(row => sizes.GetValueOrDefault(row, 1)).Count() > 1)
+            && products.All(rows => rows.All(row => IsNear(GetUnitPrice(row), GetUnitPrice(rows[0]))));
+
+        double? GetUnitPrice(int row) => amount.Numbers[row] / GetQuantity(draft, row);
+    }
 
     private static IEnumerable<int[]> GetBaskets(MappingDraft draft, SampledColumn amount) =>
         GetOrders(draft, amount).Where(rows => rows.DistinctBy(row => draft.Product?.Values[row]).Count() > 1);
@@ -283,6 +300,13 @@ internal static class AmountInference
     private static void CheckScope(MappingDraft draft)
     {
         var (amount, scope) = GetAmount(draft);
+        if (amount is not null && scope is Goods or Order && !draft.IsAnswered(_fields[scope])
+            && draft.FindAnswer(ScopeQuestion) is not null)
+        {
+            draft.Settle(SetAmount(draft, amount, AskForScope(draft, amount, scope)));
+            return;
+        }
+
         var other = scope == Unit ? Line : Unit;
         if (amount is not { } column || scope is not (Unit or Line) || draft.IsAnswered(_fields[scope])
             || !draft.Lacks(_fields[other]))

@@ -147,7 +147,8 @@ internal sealed class MappingInference
             if (draft.Sample.RowCount == 0 || draft.Sample.Columns.Count < 2)
             {
                 draft.Start(_drafts.Count > 1 ? RecordKind.Other : throw new SetupException(
-                    $"{draft.Name}: there is no table with several columns, or there are no rows below the header."));
+                    $"{draft.Name}: there is no table with several columns, or no row below the header has "
+                    + "as many columns as the header."));
             }
             else if (!joins.IsJoined(draft) && (hasKnown || (hasSales && draft[Targets.Time] is null)))
             {

@@ -125,6 +125,24 @@ public sealed class ShapeTests : IDisposable
             "[{MUG 15 1} {TEE 15 1}]", ShopFiles.Show(ShopFiles.Events(history, "Order Completed")[..1], "products"));
     }
 
+    [Theory]
+    [InlineData("Amount")]
+    [InlineData("Total")]
+    public void Flat_prices_are_no_repeated_amount(string name) => Assert.Equal("2 sales, 3 units, 60 - 0", Show(
+        _files.Read($"Order,Date,SKU,Qty,{name}\n1,2026-03-01,A,1,20\n1,2026-03-01,B,1,20\n2,2026-03-02,A,1,20")));
+
+    [Theory]
+    [InlineData("order", 30)]
+    [InlineData("line", 60)]
+    public void The_answer_to_what_an_amount_is_for_needs_no_other_answer(string scope, int revenue)
+    {
+        var (reader, history) = Preview(
+            "Order,Date,SKU,Qty,Total\n1,2026-03-01,MUG,1,30\n1,2026-03-01,TEE,1,30", $"amountPer={scope}");
+
+        Assert.Equal($"1 sales, 2 units, {revenue} - 0", Show(history));
+        Assert.Equal(scope, reader.Proposals[0].Step.Single(one => one.Label == "The amount is for").Value);
+    }
+
     [Fact]
     public void Products_with_the_same_price_are_no_repeated_amount() => Assert.Equal("1 sales, 2 units, 60 - 0",
         Show(_files.Read("Order,Date,SKU,Qty,Amount\n1,2026-03-01,MUG,1,30\n1,2026-03-01,TEE,1,30")));
