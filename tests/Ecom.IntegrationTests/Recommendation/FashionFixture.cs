@@ -34,7 +34,7 @@ public sealed class FashionFixture : IAsyncLifetime
         var messages = await IngestAsync();
         var products = messages.OfType<ProductChanged>().GroupBy(one => one.ProductId, (_, all) => all.Last()).ToList();
         Training = await TrainingFixture.StartAsync(_backends, ("Services:Ingestion", $"{_ingestion.Address}"));
-        await Task.WhenAll(products.Select(product => Training.PublishAsync(product)));
+        await Task.WhenAll(products.Select(one => Training.PublishAsync(one with { IsStockOnly = false })));
         await Training.ConsumedAsync();
 
         // This is how an upgrade finds the products.
