@@ -5,3 +5,5 @@ create table arriving_history (
     last_at timestamptz not null,
     orders bigint not null
 );
+
+call watch_tables('arriving_history');

@@ -23,7 +23,10 @@ public sealed class WatchedTableTests(SharedShop shop)
     public async Task The_migrations_watch_exactly_the_tables_that_the_jobs_name(string name)
     {
         string[] common =
-            ["erased_ids", "merged_customers", "outbox", "parked_messages", "reinstated_ids", "shared_settings"];
+        [
+            "arriving_history", "erased_ids", "merged_customers", "outbox", "parked_messages", "reinstated_ids",
+            "shared_settings",
+        ];
         var services = shop.Services[name].Services;
         var named = services.GetServices<IHostedService>().OfType<Job>().SelectMany(job => job.Tables);
 
