@@ -47,6 +47,7 @@ internal static class Composition
         builder.AddPostgres(typeof(Composition).Assembly, needsWrites: true);
         builder.AddDataClasses();
         builder.Services.AddSingleton<ShopStore>().AddSingleton<TimeZoneReader>().AddHosted<ShopPublisher>();
+        builder.Services.AddHostedService<ShopFileWatch>();
         builder.AddMessaging(typeof(Composition).Assembly);
         builder.Services.AddOptions<MessagingOptions>().Configure<IOptions<IngestionOptions>>((messaging, ingestion) =>
         {

@@ -11,6 +11,10 @@ internal sealed class ShopPublisher(
     private byte[]? _imported;
     private string _exported = "";
 
+    public override IReadOnlyList<string> Tables => ["shared_settings"];
+
+    private string? FilePath => configuration[$"{ShopOptions.Section}:{nameof(ShopOptions.Path)}"];
+
     /// <summary>Reads and validates the content of a shop's file.</summary>
     public static ShopDescription Parse(string path, byte[] content)
     {
@@ -19,6 +23,15 @@ internal sealed class ShopPublisher(
         return file.Problems().FirstOrDefault() is ({ } field, var problem)
             ? throw new InvalidDataException($"{path}, {field}: {problem}")
             : ShopDescriptions.From(file);
+    }
+
+    /// <summary>Triggers a refresh if the shop's file has changed.</summary>
+    public async Task CheckFileAsync(CancellationToken cancellation)
+    {
+        if (await ReadChangedFileAsync(cancellation) is not null)
+        {
+            Wake();
+        }
     }
 
     protected override Task<string?> ReadAsync(CancellationToken cancellation) => store.ReadAsync(cancellation);
@@ -36,17 +49,19 @@ internal sealed class ShopPublisher(
         }
     }
 
+    private async Task<byte[]?> ReadChangedFileAsync(CancellationToken cancellation)
+    {
+        var content = File.Exists(FilePath) ? await File.ReadAllBytesAsync(FilePath, cancellation) : null;
+        return content is null || _imported?.SequenceEqual(content) == true ? null : content;
+    }
+
     private async Task ImportAsync(CancellationToken cancellation)
     {
-        var path = configuration[$"{ShopOptions.Section}:{nameof(ShopOptions.Path)}"];
-        var content = File.Exists(path) ? await File.ReadAllBytesAsync(path, cancellation) : null;
-        if (content is null || _imported?.SequenceEqual(content) == true)
+        if (await ReadChangedFileAsync(cancellation) is { } content)
         {
-            return;
+            await store.ImportAsync(Parse(FilePath!, content), cancellation);
+            _imported = content;
         }
-
-        await store.ImportAsync(Parse(path!, content), cancellation);
-        _imported = content;
     }
 
     // The dry run of an import reads this file to learn the currency and time zone while the system is stopped.

@@ -11,7 +11,8 @@ internal sealed class RefillProgressReader(
     NpgsqlDataSource database, RedisEpoch epochs, RefillCheck refill, ILogger<RefillProgressReader> logger)
     : PollingCache("the progress of profiles", TimeSpan.FromSeconds(2), logger)
 {
-    public override IReadOnlyList<string> Tables => ["audience_clock"];
+    // A refill marks the customers, and removes the marks as it proceeds.
+    public override IReadOnlyList<string> Tables => ["changed_customers"];
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
