@@ -1,9 +1,10 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Ecom.Forecasting.Runs;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -51,14 +52,17 @@ public sealed class SupplyTests : IAsyncLifetime
         await Shop.SellAsync("tea", days: 60, unitsOn: _ => 3);
         await Shop.ForecastAsync("tea", f => f.ReorderPoint < 30);
         await Shop.PassAsync(0);
-        var store = Shop.Service.Services.GetRequiredService<RunStore>();
+        var database = Shop.Service.Services.GetRequiredService<NpgsqlDataSource>();
         var runs = await Shop.CountAsync("forecast_runs");
 
-        await store.RequestRunAsync(CancellationToken.None);
+        // This run is already past the product.
+        await database.ExecuteAsync(
+            "insert into forecast_runs (state, product_cursor) values ('running', 'tea')", null, default);
         await SetSupplyAsync(new { leadTimeDays = 12 });
 
         // The next run starts without another request.
         await Eventually.BeTrueAsync(async () => await Shop.CountAsync("forecast_runs") == runs + 2);
+        await Shop.PassAsync(0);
         await Eventually.ReadAsync(
             () => Shop.ReadAsync<Forecast>("/v1/products/tea/forecast"), forecast => forecast.ReorderPoint > 38);
     }
