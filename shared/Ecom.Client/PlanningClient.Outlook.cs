@@ -34,6 +34,9 @@ public sealed record YearOutlook(
 {
     /// <summary>The share of the whole shop's forecast that comes from new products and bulk orders.</summary>
     public double OtherShare { get; init; }
+
+    /// <summary>The share of a shop's or category's expected revenue that coupons and free goods will take.</summary>
+    public double DiscountShare { get; init; }
 }
 
 /// <summary>The sales and forecast of a period. One that has begun has both, which add up to its total.</summary>

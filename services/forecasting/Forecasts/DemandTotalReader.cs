@@ -15,6 +15,36 @@ internal sealed class DemandTotalReader(
     // The width of an 80 % interval, in standard deviations.
     private const string Width = "2.5631";
 
+    private const string Sold = """
+        day between @from and @to and not exists (select from cancelled_orders c where c.order_id = line.order_id)
+        """;
+
+    // Past sales at the prices that forecasts use. The first known price also applies to earlier days.
+    private static readonly string _valued = $"""
+        with sold as (
+            select product_id, day, sum(units) as units, max(placed_at) as last_at
+            from demand_lines as line where {Sold}
+            group by product_id, day
+        ), recent as materialized (
+            select * from promotions where last_day >= @from and first_day <= @to
+        ), valued as (
+            select product_id, sum(units * (1 - coalesce(promoted.discount, 0)) * coalesce(
+                (select price from price_changes
+                 where product_id = sold.product_id and changed_at <= last_at order by changed_at desc limit 1),
+                (select price from price_changes
+                 where product_id = sold.product_id and price is not null order by changed_at limit 1),
+                price,
+                {PriceStore.SelectPaidPrice("sold")})) as revenue
+            from sold
+            left join products using (product_id)
+            left join lateral (
+                select discount from recent as promotions
+                where day between first_day and last_day and {PromotionStore.Covers}
+                limit 1) as promoted on true
+            group by product_id
+        )
+        """;
+
     // Four weeks of the products that are on sale, day by day.
     private string Chosen => $"""
         from forecasts
@@ -84,36 +114,25 @@ internal sealed class DemandTotalReader(
     /// <summary>Values the units sold in the last four complete weeks as a forecast would have valued them.</summary>
     public async Task<RevenueBaseline> ReadBaselineAsync(CancellationToken cancellation)
     {
-        // The first known price also applies to earlier days.
-        var sql = $"""
-            with sold as (
-                select product_id, day, sum(units) as units, max(placed_at) as last_at
-                from demand_lines as line
-                where day between @from and @to
-                  and not exists (select from cancelled_orders c where c.order_id = line.order_id)
-                group by product_id, day
-            ), recent as materialized (
-                select * from promotions where last_day >= @from and first_day <= @to
-            )
-            select coalesce(sum(units * (1 - coalesce(promoted.discount, 0)) * coalesce(
-                (select price from price_changes
-                 where product_id = sold.product_id and changed_at <= last_at order by changed_at desc limit 1),
-                (select price from price_changes
-                 where product_id = sold.product_id and price is not null order by changed_at limit 1),
-                price,
-                {PriceStore.SelectPaidPrice("sold")})), 0)::bigint
-            from sold
-            left join products using (product_id)
-            left join lateral (
-                select discount from recent as promotions
-                where day between first_day and last_day and {PromotionStore.Covers}
-                limit 1) as promoted on true
-            """;
-
+        var sql = $"{_valued} select coalesce(sum(revenue), 0)::bigint from valued";
         var today = shop.GetDay(clock.GetUtcNow());
         var (from, to) = (today.AddDays(-28), today.AddDays(-1));
         return new RevenueBaseline(
             from, to, await database.ExecuteScalarAsync<long>(sql, new { from, to }, cancellation));
+    }
+
+    /// <summary>Returns the share of the last 13 weeks' value at forecast prices that customers did not pay.</summary>
+    public Task<double> ReadDiscountShareAsync(DateOnly origin, CancellationToken cancellation)
+    {
+        var sql = $"""
+            {_valued}
+            select greatest(0, 1 - (
+                select sum(coalesce(net_sales, revenue / {shop.SelectTaxFactor("line")}))
+                from order_lines as line where {Sold}
+            ) / nullif(sum(revenue / {shop.SelectTaxFactor("valued")}), 0))::float8
+            from valued
+            """;
+        return database.ExecuteScalarAsync<double>(sql, new { from = origin.AddDays(-90), to = origin }, cancellation);
     }
 
     private sealed record Sums(

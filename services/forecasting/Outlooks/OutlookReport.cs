@@ -27,6 +27,7 @@ internal sealed class OutlookReport(
     OutlookScopeReader scopes,
     OutlookReader outlooks,
     ShopEstimateStore estimates,
+    DemandTotalReader totals,
     SalesStore sales,
     Shop shop,
     TimeProvider clock)
@@ -96,6 +97,9 @@ internal sealed class OutlookReport(
             origin, products.Count, products.Count(product => product.Price is null), rows[^1], rows[..^1])
         {
             OtherShare = 1 - (1 / factor),
+            DiscountShare = scope is { ProductId: null, Group: null }
+                ? await totals.ReadDiscountShareAsync(origin, cancellation)
+                : 0,
         };
     }
 

@@ -14,6 +14,12 @@ public sealed record OutlookResponse(
     /// and unusually large orders. It is 0 unless the total is that of the whole shop.
     /// </summary>
     public double OtherShare { get; init; }
+
+    /// <summary>
+    /// The share of the expected revenue that coupons and free goods will take, judging by the whole shop's last 13
+    /// weeks. It is 0 for a product or a group.
+    /// </summary>
+    public double DiscountShare { get; init; }
 }
 
 /// <summary>The sales and forecast of a period. One that has begun has both, which add up to its total.</summary>

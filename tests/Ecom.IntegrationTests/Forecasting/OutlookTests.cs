@@ -74,6 +74,30 @@ public sealed class OutlookTests
     }
 
     [Fact]
+    public async Task The_usual_discount_includes_coupons_and_free_goods_but_no_entered_promotion()
+    {
+        await using var shop = await StartAsync();
+        var client = new PlanningClient(shop.Service.CreateClient("read"));
+        Assert.Equal(0, (await client.GetOutlookAsync()).DiscountShare);
+
+        // A coupon takes a tenth of the tea's price, and each fifth unit is a free mug.
+        await ExecuteAsync(shop, $"""
+            insert into products (product_id, version, name, price, active)
+            values ('tea', 1, 'Tea', 200, true), ('mug', 1, 'Mug', 200, true);
+            {Import("tea", 100, "8")} {Import("mug", 100, "2")}
+            update order_lines set revenue = 0 where product_id = 'mug';
+            update order_lines set revenue = revenue / 2 where day between '2026-11-01' and '2026-11-14';
+            update order_lines set net_sales = 0.9 * revenue;
+            """);
+        using var ops = shop.Service.CreateClient("ops");
+        using var promoted = await ops.PutAsJsonAsync(
+            "/v1/promotions/autumn", new { discount = 0.5, firstDay = "2026-11-01", lastDay = "2026-11-14" });
+        await shop.ForecastAllAsync();
+
+        Assert.Equal(0.28, (await client.GetOutlookAsync()).DiscountShare, 1e-6);
+    }
+
+    [Fact]
     public async Task Only_the_total_of_the_whole_shop_allows_for_products_that_have_not_sold_yet()
     {
         await using var shop = await StartAsync();
