@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api.Ingestion;
 using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Ingestion.Cleaning;
@@ -162,6 +163,7 @@ internal sealed record ProductRow
             StockReportedAt = StockToldAt?.ToUniversalTime(),
             Active = Active && isGoods,
             Listed = IsListed,
+            IsAddOn = !IsListed && Inference == ListingReasons.AddOn,
             BackordersAllowed = BackordersAllowed,
             AvailableFrom = AvailableFrom,
             AvailableUntil = AvailableUntil,

@@ -61,7 +61,7 @@ internal sealed class ProductStore(NpgsqlDataSource database)
             " / ", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct() ?? [],
         product.Brand,
         Price = product.Price?.BaseAmount,
-        IsCharge = product.Type != ProductTypes.Goods,
+        IsCharge = product.Type != ProductTypes.Goods || product.IsAddOn,
         GroupId = product.Group,
         product.GroupName,
         product.Url,

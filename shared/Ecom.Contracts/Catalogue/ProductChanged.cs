@@ -97,6 +97,9 @@ public sealed record ProductChanged
     /// <summary>False when shoppers cannot find it in the web shop, so that it must not be recommended.</summary>
     public bool Listed { get; init; } = true;
 
+    /// <summary>True for an unlisted product that the checkout adds to orders, such as parcel insurance.</summary>
+    public bool IsAddOn { get; init; }
+
     /// <summary>Whether it can be ordered while it is out of stock.</summary>
     public bool BackordersAllowed { get; init; }
 

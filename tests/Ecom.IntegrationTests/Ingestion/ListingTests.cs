@@ -30,6 +30,10 @@ public sealed class ListingTests(IngestionFixture ingestion)
 
         await api.ImportAsync(_orders);
         Assert.Equal("cover add_on", await ListUnlistedAsync(service));
+        await using var connection = new NpgsqlConnection(database.ConnectionString);
+        Assert.Equal(
+            ["cover"],
+            await connection.QueryAsync<string>("select distinct subject from events where body like '%AddOn\":true%'"));
         var catalogue = await api.ImportAsync(Products);
         Assert.Equal("cover add_on, vest orders_only", await ListUnlistedAsync(service));
         await api.UndoAsync(catalogue.ImportId);

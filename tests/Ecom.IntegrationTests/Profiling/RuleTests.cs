@@ -20,12 +20,13 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
         await NameAsync("tea", "Green tea");
         await NameAsync("cup", "Cup");
         await NameAsync("tip", "Tip", ProductTypes.Tip);
+        await NameAsync("cover", "Parcel insurance", isAddOn: true);
 
         // Tea is in 4 of 10 baskets, cup in 5, and both in 3. The cancelled order and the one outside the window do not
-        // count, and neither does the tip.
+        // count, and neither do the tip and the add-on.
         string[][] baskets =
         [
-            ["tea", "cup", "tip"], ["tea", "cup", "tip"], ["tea", "cup", "tip"], ["tea", "jam"], ["cup"], ["cup"],
+            .. Enumerable.Repeat<string[]>(["tea", "cup", "tip", "cover"], 3), ["tea", "jam"], ["cup"], ["cup"],
             ["rum"], ["oil"], ["pen"], ["ink"],
         ];
         foreach (var (number, products) in baskets.Index())
@@ -100,17 +101,19 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
         Assert.Equal(HttpStatusCode.Forbidden, wrongScope.StatusCode);
     }
 
-    private Task NameAsync(string product, string name, string type = "goods") => PublishAsync(new ProductChanged
-    {
-        EventId = Guid.NewGuid(),
-        ProductId = product,
-        Version = 1,
-        Name = name,
-        Type = type,
-        ChangedAt = Now,
-        ReceivedAt = Now,
-        PartitionKey = product,
-    });
+    private Task NameAsync(string product, string name, string type = "goods", bool isAddOn = false) =>
+        PublishAsync(new ProductChanged
+        {
+            EventId = Guid.NewGuid(),
+            ProductId = product,
+            Version = 1,
+            Name = name,
+            Type = type,
+            IsAddOn = isAddOn,
+            ChangedAt = Now,
+            ReceivedAt = Now,
+            PartitionKey = product,
+        });
 
     private async Task<(long Placed, long Cancelled)> ReadOrdersAsync()
     {
