@@ -9,6 +9,8 @@ namespace Ecom.Analytics.ProductReports;
 /// <summary>Reports the products that need attention.</summary>
 internal static class ProductReportEndpoints
 {
+    private const string Significant = "Returns only the groups that are worse than the average beyond chance.";
+
     private static readonly SortFields<Func<RarelyBoughtProduct, object?>> _purchaseFields = new(
         ("name", row => row.Name),
         ("views", row => row.Views),
@@ -30,11 +32,13 @@ internal static class ProductReportEndpoints
         var api = app.MapGroup("/v1/products").WithTags("Products").RequireScope(Scopes.Read, Scopes.View);
         api.MapGet("/rarely-bought", GetRarelyBought)
             .WithParameter("sort", _purchaseFields.Description)
+            .WithParameter("significant", Significant)
             .WithSummary("Lists the variant groups that are often viewed and rarely bought.")
             .WithDescription($"A group is listed if it has at least {ProductRanking.MinViews} views and no more than "
                 + $"the average rate. You can filter by {string.Join(", ", Dimension.OfProducts)}.");
         api.MapGet("/often-returned", GetOftenReturned)
             .WithParameter("sort", _returnFields.Description)
+            .WithParameter("significant", Significant)
             .WithSummary("Lists the variant groups that are most often returned.")
             .WithDescription($"A group is listed if it sold at least {ProductRanking.MinSold} units and had a return. "
                 + "You can filter by any dimension.");
@@ -47,11 +51,13 @@ internal static class ProductReportEndpoints
         [AsParameters] FilterParameters filters,
         [AsParameters] TableParameters table,
         CancellationToken cancellation,
-        string sort = "maxRate")
+        string sort = "maxRate",
+        bool significant = false)
     {
         var period = days.Parse();
         var (average, all) =
             await ranking.FindRarelyBoughtAsync(period, filters.Parse(Dimension.OfProducts), cancellation);
+        all.RemoveAll(row => significant && row.MaxRate >= average);
         var names = await stats.ReadLabelsAsync(Dimension.Group, all.Select(row => row.GroupId), cancellation);
         var named = all.Select(row => row with { Name = names[row.GroupId] });
         var rows = table.Page([.. _purchaseFields.Apply(named, sort)]);
@@ -75,10 +81,12 @@ internal static class ProductReportEndpoints
         [AsParameters] FilterParameters filters,
         [AsParameters] TableParameters table,
         CancellationToken cancellation,
-        string sort = "-minRate")
+        string sort = "-minRate",
+        bool significant = false)
     {
         var period = days.Parse();
         var (average, all) = await ranking.FindOftenReturnedAsync(period, filters.Parse(), cancellation);
+        all.RemoveAll(row => significant && row.MinRate <= average);
         var names = await stats.ReadLabelsAsync(Dimension.Group, all.Select(row => row.GroupId), cancellation);
         var named = all.Select(row => row with { Name = names[row.GroupId] });
         var rows = table.Page([.. _returnFields.Apply(named, sort)]);

@@ -56,7 +56,8 @@ public sealed class FashionVisitTests(AnalyticsFixture analytics) : AnalyticsTes
         Assert.Equal(events.Count(item => item.ResultCount == 0), searches.GetProperty("withoutResults").GetInt32());
 
         var rare = (await Analytics.GetAsync($"/v1/products/rarely-bought?{Period}")).GetProperty("rows")[0];
-        var returned = (await Analytics.GetAsync($"/v1/products/often-returned?{Period}")).GetProperty("rows")[0];
+        var returned = (await Analytics.GetAsync($"/v1/products/often-returned?{Period}&significant=true"))
+            .GetProperty("rows")[0];
         Assert.Equal(
             shop.Truth.Orders.Where(order => order.EditedAt is null).SelectMany(order => order.Returned)
                 .Where(line => line.Variant.Style.Group == returned.GetProperty("groupId").GetString())

@@ -93,6 +93,8 @@ public sealed class VisitReportTests(AnalyticsFixture analytics) : AnalyticsTest
         Assert.Equal(0.161, rare.Rows[1].MaxRate, 3);
         Assert.Equal([("coat", 0.4), ("mug", 0.5)], returned.Rows.Select(row => (row.GroupId, row.Rate)));
         Assert.Equal(0.237, returned.Rows[1].MinRate, 3);
+        Assert.Empty(await ReadCsvAsync("/v1/products/rarely-bought?significant=true"));
+        Assert.Empty(await ReadCsvAsync("/v1/products/often-returned?significant=true"));
         Assert.Contains(
             ",400,0,1,",
             Assert.Single(await ReadCsvAsync("/v1/products/rarely-bought?filter=brand:Alder")),
