@@ -63,7 +63,7 @@ internal sealed record Offer
 
     public PriceRules Rules { get; init; } = new();
 
-    public int MinorDigits { get; init; } = 2;
+    public string Currency { get; init; } = "EUR";
 
     public long Price => Variants[0].Price!.Value;
 
@@ -111,5 +111,5 @@ internal sealed record Offer
         return IsUntried ? Math.Min(chance, IsCategoryTested ? MaxChanceAfterTest : MaxUntriedChance) : chance;
     }
 
-    public string Format(double amount) => Locale.Current.Number(amount / Math.Pow(10, MinorDigits), MinorDigits);
+    public string Format(double amount) => Locale.Current.Money(amount, Currency);
 }

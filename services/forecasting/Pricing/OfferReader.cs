@@ -121,7 +121,7 @@ internal sealed class OfferReader(
             PlanKind = rows.Max(row => row.PlanKind),
             WasTested = rows.Any(row => row.WasTested),
             Dispersion = main.Dispersion,
-            MinorDigits = shop.MinorDigits,
+            Currency = shop.BaseCurrency,
         };
     }
 

@@ -20,6 +20,6 @@ public sealed class PriceRuleTests(DemoShop shop)
         await tab.CheckLayoutAsync("price-rules");
 
         await tab.GoToAsync("/prices?category=Pets");
-        Assert.Matches(@"(Keep|Test|Raise to) \d", await tab.DownloadAsync(tab.Button("Export CSV")));
+        Assert.Matches(@"(Keep|Test|Raise to) £\d", await tab.DownloadAsync(tab.Button("Export CSV")));
     }
 }

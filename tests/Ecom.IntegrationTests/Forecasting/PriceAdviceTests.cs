@@ -85,7 +85,7 @@ public sealed class PriceAdviceTests : IAsyncLifetime
 
         Assert.Equal(("raise", "raise"), (both.Action, one.Action));
         Assert.Equal(0.5, (double)one.Revenue / both.Revenue, 0.05);
-        Assert.Equal(("keep", "Keep 20.00. It is sold out, and nothing is on order."), (none.Action, none.Reason));
+        Assert.Equal(("keep", "Keep £20.00. It is sold out, and nothing is on order."), (none.Action, none.Reason));
         Assert.Equal("raise", (await AdviseAsync()).Action);
 
         Task<PriceAdvice> AdviseAsync() => _shop.ReadAsync<PriceAdvice>("/v1/products/tee-m/price-advice");

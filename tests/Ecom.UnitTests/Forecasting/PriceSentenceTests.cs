@@ -52,8 +52,8 @@ public sealed class PriceSentenceTests
             var (text, today, price) = (advice.Reason, advice.Price, advice.AdvisedPrice);
 
             Assert.StartsWith(advice.Action, text, StringComparison.OrdinalIgnoreCase);
-            Assert.Equal(advice.Test?.Price ?? price, 100 * Read(text, " #"));
-            Assert.Equal(advice.ExpectedGain, 100 * Read(text, "earn # more") ?? 0);
+            Assert.Equal(advice.Test?.Price ?? price, 100 * Read(text, "€#"));
+            Assert.Equal(advice.ExpectedGain, 100 * Read(text, "earn €# more") ?? 0);
             Assert.Equal((decimal?)advice.ChanceOfGain, Read(text, "gain is #%") / 100);
             Assert.Equal(advice.Test?.Weeks, Read(text, "for # weeks"));
             Assert.DoesNotMatch(" 0% (fewer|more)", text);
