@@ -1,15 +1,11 @@
 namespace Ecom.Cli.Demo;
 
-/// <summary>Creates a running and a scheduled campaign.</summary>
+/// <summary>Creates a scheduled campaign.</summary>
 internal static class DemoCampaigns
 {
     public const string Audience = "Newsletter";
 
-    private static readonly (string Name, int? InDays, double ControlShare, double ExpectedLift)[] _campaigns =
-    [
-        ("Gift ideas", null, 0.5, 1),
-        ("New arrivals", 8, 0.1, 0.2),
-    ];
+    private const string Name = "New arrivals";
 
     public static async Task<string> WaitForAudienceAsync(SystemClient client, CancellationToken cancellation)
     {
@@ -27,15 +23,11 @@ internal static class DemoCampaigns
         SystemClient client, TimeProvider clock, string audienceId, CancellationToken cancellation)
     {
         var saved = await client.GetAsync("profiling", $"/v1/campaigns?audienceId={audienceId}", cancellation);
-        var names = saved!["items"].Rows().Select(one => $"{one["name"]}");
-        foreach (var (name, inDays, controlShare, expectedLift) in _campaigns.ExceptBy(names, one => one.Name))
+        if (saved!["items"].Rows().All(one => $"{one["name"]}" != Name))
         {
-            var sendAt = inDays is { } days ? $"{clock.GetUtcNow().AddDays(days):yyyy-MM-dd}T09:00:00" : null;
-            await client.PostAsync(
-                "profiling",
-                "/v1/campaigns",
-                new { name, audienceId, sendAt, windowDays = 7, controlShare, expectedLift },
-                cancellation);
+            var sendAt = $"{clock.GetUtcNow().AddDays(8):yyyy-MM-dd}T09:00:00";
+            var plan = new { Name, audienceId, sendAt, WindowDays = 28, ControlShare = 0.3 };
+            await client.PostAsync("profiling", "/v1/campaigns", plan, cancellation);
         }
     }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;
 
@@ -6,6 +7,8 @@ namespace Ecom.Cli.Demo;
 internal static class DemoOrders
 {
     private const string Id = "demo-1001";
+
+    private static readonly string[] _customers = ["demo-buyer", "demo-giver", DemoStory.CustomerId];
 
     public static async Task AddAsync(SystemClient client, CancellationToken cancellation)
     {
@@ -30,8 +33,13 @@ internal static class DemoOrders
         ];
         var batch = events.Select((one, index) => new
         {
-            one.Event, MessageId = $"{Id}-{index}", UserId = index < 4 ? "demo-buyer" : "demo-giver", one.Properties,
+            one.Event, MessageId = $"{Id}-{index}", UserId = _customers[index < 4 ? 0 : 1], one.Properties,
         });
         await client.PostAsync("ingestion", "/v1/batch", new { batch }, cancellation);
+        var names = _customers.Select(userId => new
+        {
+            Type = "identify", MessageId = $"{userId}-name", userId, Traits = new { Name = Contacts.GetName(userId) },
+        });
+        await client.PostAsync("ingestion", "/v1/batch", new { batch = names }, cancellation);
     }
 }

@@ -5,9 +5,10 @@ namespace Ecom.Cli.Demo;
 /// <summary>Sends an order that has every step of an order story, from the visit to the cancellation.</summary>
 internal sealed class DemoStory(SystemClient client, TimeProvider clock)
 {
+    public const string CustomerId = "demo-shopper";
+
     private const string OrderId = "demo-1002";
     private const string PaymentId = "demo-1002-pay";
-    private const string CustomerId = "demo-shopper";
     private const string Phone = "Mozilla/5.0 (iPhone; CPU iPhone OS 18_0 like Mac OS X) Mobile/15E148 Safari/604.1";
 
     public async Task AddAsync(CancellationToken cancellation)
