@@ -50,7 +50,8 @@ internal static class PlanCommand
                 """),
             Subcommand("supply",
                 "productId; optionally supplier, leadTimeDays, leadTimeDeviation, coverDays, serviceLevel, "
-                + "minimumQuantity, packSize, unitCost, orderCost, supplierSku and supplierPrice",
+                + "minimumQuantity, packSize, unitCost, policy, orderQuantity, lastDay, shortageCost, holdingCost, "
+                + "orderCost, supplierSku and supplierPrice",
                 """
                 productId;supplier;leadTimeDays;packSize;unitCost
                 85123A;Lamps Ltd;12;6;4,80

@@ -33,8 +33,7 @@ internal static class PurchaseOrderEndpoints
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapPost("/v1/purchase-orders", PlacePurchaseOrder)
             .WithSummary("Places a purchase order with one line.")
-            .WithDescription("The order counts towards the stock position until it arrives or its expected day has "
-                + "passed.")
+            .WithDescription("The order counts towards the stock position until it arrives or is long overdue.")
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/purchase-orders/{orderId:guid}/change", ChangePurchaseOrder)
             .ProducesErrors(409)
@@ -43,7 +42,7 @@ internal static class PurchaseOrderEndpoints
         app.MapPost("/v1/purchase-orders/{orderId:guid}/received", ReceivePurchaseOrder)
             .ProducesErrors(409)
             .WithSummary("Records the total number of units received for a purchase order line.")
-            .WithDescription("Send the new stock level before this request.")
+            .WithDescription("The units count as stock, unless a stock report has already included them.")
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
         app.MapPost("/v1/purchase-orders/{orderId:guid}/cancel", CancelPurchaseOrder)
             .ProducesErrors(409)
