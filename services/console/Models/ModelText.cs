@@ -18,8 +18,9 @@ internal static class ModelText
         ["top2%error"] = ("Calibration error, top 2%", "The same gap among the riskiest payments."),
         ["r2"] = ("R²", "The share of the variance that is explained."),
         ["rmse"] = ("RMSE", "The typical error in stars. Lower is better."),
-        ["silhouette"] = ("Silhouette", "How well the segments are separated, from −1 to 1."),
-        ["smallestShare"] = ("Smallest segment", "Its share of the customers."),
+        ["silhouette"] = ("Silhouette", "How well the groups are separated, from −1 to 1."),
+        ["segments"] = ("Groups", "They set the scale from which the named segments follow."),
+        ["smallestShare"] = ("Smallest group", "Its share of the customers."),
         ["moneyOfBestTenth"] = ("Revenue of the top tenth", "The share that came from the most promising customers."),
         ["ordered"] = ("Actual buyers", "The share of the customers who ordered again."),
         ["expected"] = ("Predicted buyers", "The share of the customers who were expected to order again."),
@@ -32,7 +33,7 @@ internal static class ModelText
     {
         ["recommendation"] = ("Ranks products for each visitor.", "blend"),
         ["fraud"] = ("Estimates the risk of each payment.", "fraud-trees"),
-        ["segments"] = ("Finds clusters of customers who buy similar things.", "segments"),
+        ["segments"] = ("Groups customers by how recently, how often and how much they order.", "segments"),
         ["purchases"] = ("Predicts who will order again.", "purchases"),
         ["ratings"] = ("Predicts star ratings.", "ratings"),
     };

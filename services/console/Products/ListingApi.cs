@@ -9,7 +9,7 @@ internal static class ListingApi
     public static IReadOnlyList<(string Value, string Text)> Reasons { get; } =
     [
         (ListingReasons.AddOn, "It seems to be an add-on, never ordered alone"),
-        (ListingReasons.OrdersOnly, "Only orders name it"),
+        (ListingReasons.OrdersOnly, "It is in your orders, but not in your catalogue"),
         (ListingReasons.Shop, "Your shop hides it"),
         (ListingReasons.Choice, "Your team has unlisted it"),
     ];

@@ -134,9 +134,9 @@ internal sealed class OpenWork(ServiceApi api, Func<string, bool> can, Format fo
 
     private async Task<WorkItem[]> ReadAddOnsAsync(CancellationToken cancellation) =>
         await api.Ingestion($"v1/products?listedReason={ListingReasons.AddOn}&limit=1")
-            .GetAsync<CatalogueEntry[]>(cancellation) is [var first, ..]
+            .GetAsync<CatalogueEntry[]>(cancellation) is not []
             ? [new(
-                $"Confirm add-ons such as {first.Name}",
+                "Confirm the add-ons in your orders",
                 $"/products?show=unlisted&why={ListingReasons.AddOn}",
                 null,
                 "The checkout seems to add them, so they are not recommended")]

@@ -74,7 +74,7 @@ public sealed class FraudRuleTests(DemoShop shop)
         await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules?search=mismatch");
         await tab.Link("Bank code mismatch").ClickAsync();
 
-        await tab.SeeAsync("security code is wrong. Adds graded points.");
+        await tab.SeeAsync("security code is wrong. Adds points by a formula.");
         await tab.SeeAsync("Matched in 30 days");
         await Expect(tab.Page.Locator("pre").First).ToBeHiddenAsync();
         await tab.Page.Locator("summary", new() { HasText = "Formula" }).ClickAsync();
@@ -114,7 +114,7 @@ public sealed class FraudRuleTests(DemoShop shop)
         await tab.Button("Save draft").ClickAsync();
 
         await tab.SeeAsync("log(amount)", tab.Card("Version 2"));
-        await tab.SeeAsync("Adds graded points.", tab.Card("Versions"));
+        await tab.SeeAsync("Adds points by a formula.", tab.Card("Versions"));
         var rule = (await _analyst.GetAsync("fraud", $"/v1/rules/{_name}/versions/2"))["rule"]!;
         Assert.Equal(("known_devices", "Score"), ((string?)rule["group"], (string?)rule["action"]));
     }

@@ -66,7 +66,7 @@ public sealed partial class ValuePageTests(DemoShop shop)
             }
 
             var amounts = (await tasks.Locator("strong").AllInnerTextsAsync())
-                .Select(text => text == "Unknown" ? -1 : decimal.Parse(text[1..], CultureInfo.InvariantCulture))
+                .Select(text => text == "–" ? -1 : decimal.Parse(text[1..], CultureInfo.InvariantCulture))
                 .ToArray();
             Assert.Equal(amounts.OrderDescending(), amounts);
             Assert.Equal(600_000, amounts[0]);

@@ -20,8 +20,8 @@ internal static partial class RuleText
             _ when double.TryParse(rule.Points, CultureInfo.InvariantCulture, out var points) =>
                 $"{(points < 0 ? "Subtracts" : "Adds")} {Format.Exact(Math.Abs(points))} "
                 + (points is 1 or -1 ? "point." : "points."),
-            (_, ['-', ..]) when rule.Description is not null => "Subtracts graded points.",
-            _ => "Adds graded points.",
+            (_, ['-', ..]) when rule.Description is not null => "Subtracts points by a formula.",
+            _ => "Adds points by a formula.",
         };
 
         /// <summary>Whether a match speaks for a payment, so that the rule stops none.</summary>
