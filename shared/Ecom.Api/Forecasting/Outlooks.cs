@@ -16,8 +16,8 @@ public sealed record OutlookResponse(
     public double OtherShare { get; init; }
 
     /// <summary>
-    /// The share of the expected revenue that coupons and free goods will take, judging by the whole shop's last 13
-    /// weeks. It is 0 for a product or a group.
+    /// The share of the expected revenue that coupons, unplanned reductions and free goods will take, judging by the
+    /// whole shop's last 13 weeks. It is 0 for a product or a group.
     /// </summary>
     public double DiscountShare { get; init; }
 }
