@@ -38,6 +38,7 @@ internal static class CatalogueGenerator
     {
         var random = new RandomStream(seed, "catalogue");
         var products = new ShopProduct[count];
+        var names = new HashSet<string>();
         for (var i = 0; i < count; i++)
         {
             var category = i % _ranges.Length;
@@ -45,10 +46,14 @@ internal static class CatalogueGenerator
             // Five brands per category, so that brand and category are correlated but not identical.
             var brand = _brands[((category * 3) + random.Int(0, 5)) % _brands.Length];
             var price = Math.Max(1, Math.Round(random.LogNormal(range.Price, 0.5))) - 0.05;
+            var (style, noun) = (random.Pick(_styles), random.Pick(range.Nouns));
             products[i] = new ShopProduct
             {
                 ProductId = $"p-{i + 1:0000}",
-                Name = $"{brand} {random.Pick(_styles)} {random.Pick(range.Nouns)}",
+
+                // A name repeats only if all styles are taken.
+                Name = _styles.Prepend(style).Select(one => $"{brand} {one} {noun}")
+                    .FirstOrDefault(names.Add, $"{brand} {style} {noun}"),
                 Brand = brand,
                 Category = range.Category,
                 Price = (decimal)price,
