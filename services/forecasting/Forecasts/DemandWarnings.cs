@@ -35,8 +35,8 @@ internal static class DemandWarnings
                 + "long for chance. These days count as a stock-out and are left out.",
             DemandChangeKind.Closure => $"The whole shop sold nothing for {change.Days} days from {first}. These days "
                 + "are left out, like a stock-out. If the shop was open, import the missing orders.",
-            DemandChangeKind.Stopped => $"{subject} has sold nothing since {first}. {outcome} If it is out of stock, "
-                + "report a stock of 0, so that these days are left out.",
+            DemandChangeKind.Stopped => $"{subject} has sold nothing since {first}. {outcome} Days without stock are "
+                + "left out only from the day on which you report a stock of 0.",
             _ => $"Demand {(change.Kind == DemandChangeKind.Rise ? "rose" : "fell")} around {first}. {subject} has "
                 + $"since sold about {Format(change.Sold)} a day instead of {Format(change.Expected)}. {outcome}",
         };
