@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Api.Ingestion;
 using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Ingestion.Cleaning;
