@@ -48,6 +48,9 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
         {
             ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("forecasting")).ConnectionString,
             ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
+
+            // Two workers may divide the same rows between them, which changes the sizes of the bundles.
+            ["Messaging:RelayWorkers"] = "1",
         });
 
     public async Task DisposeAsync() => await _service.DisposeAsync();
@@ -158,7 +161,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
 
             await PublishAsync("single", 1);
             await Eventually.ReadAsync(
-                () => Task.FromResult(_deliveries.Sizes.Order().ToArray()), sizes => sizes is [1, 4, 4, 4, 4, 4, 4]);
+                () => Task.FromResult(string.Join(' ', _deliveries.Sizes.Order())), sizes => sizes == "1 4 4 4 4 4 4");
         }
 
         await AwaitOrdersAsync(29);
