@@ -1,4 +1,4 @@
-using System.ComponentModel.DataAnnotations;
+using Ecom.Hosting.Settings;
 using Ecom.Webhooks;
 
 namespace Ecom.Analytics;
@@ -12,15 +12,15 @@ internal sealed class AnalyticsOptions
     /// How long messages are collected between two writes, unless there is a backlog. A shorter time shows orders
     /// sooner and uses more CPU.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00", "00:00:10")]
+    [DurationRange("00:00:00", "00:00:10")]
     public TimeSpan WriteInterval { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>How long a report waits for a response of another service before it goes on without it.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.1", "00:10:00")]
+    [DurationRange("00:00:00.1", "00:10:00")]
     public TimeSpan PeerTimeout { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>How long reading the figures of a report may take. After that, the request fails with 503.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.1", "00:10:00")]
+    [DurationRange("00:00:00.1", "00:10:00")]
     public TimeSpan StatsTimeout { get; init; } = TimeSpan.FromSeconds(25);
 
     /// <summary>

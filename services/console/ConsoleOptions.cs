@@ -1,6 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Console.Notifications;
 using Ecom.Console.Sessions;
+using Ecom.Hosting.Settings;
 using Ecom.Webhooks;
 
 namespace Ecom.Console;
@@ -34,15 +35,15 @@ internal sealed class ConsoleOptions
     public int BatchSize { get; init; } = 2_000;
 
     /// <summary>How long spans are collected before they are written.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.010", "00:00:10")]
+    [DurationRange("00:00:00.010", "00:00:10")]
     public TimeSpan FlushInterval { get; init; } = TimeSpan.FromMilliseconds(250);
 
     /// <summary>How often an open status page is refreshed.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.100", "00:01:00")]
+    [DurationRange("00:00:00.100", "00:01:00")]
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How long a session lasts after the user's last action.</summary>
-    [Range(typeof(TimeSpan), "00:05:00", "7.00:00:00")]
+    [DurationRange("00:05:00", "7.00:00:00")]
     public TimeSpan SessionLength { get; init; } = TimeSpan.FromHours(8);
 
     /// <summary>How many sign-ins one IP address may attempt in a minute.</summary>

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Forecasting;
 
@@ -39,7 +40,7 @@ internal sealed class ForecastingOptions
     public int ActiveDays { get; init; } = 180;
 
     /// <summary>How often all forecasts are recomputed if something has sold.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "30.00:00:00")]
+    [DurationRange("00:00:01", "30.00:00:00")]
     public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>About how many products or groups the weekly backtest of accuracy samples. 0 turns it off.</summary>
@@ -47,7 +48,7 @@ internal sealed class ForecastingOptions
     public int BacktestProducts { get; init; } = 1_000;
 
     /// <summary>How often stock levels are checked for reorder proposals.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan ReorderInterval { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>The number of days from ordering stock to its arrival, up to 365.</summary>

@@ -6,6 +6,7 @@ using Ecom.Fraud.Privacy;
 using Ecom.Fraud.Rings;
 using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
+using Ecom.Hosting.Settings;
 using Ecom.Webhooks;
 using Microsoft.Extensions.Options;
 
@@ -45,23 +46,23 @@ internal sealed class FraudOptions
     /// How long an assessment waits for Redis before it goes on without it. Later ones don't wait until Redis responds
     /// again.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00.010", "00:01:00")]
+    [DurationRange("00:00:00.010", "00:01:00")]
     public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>A payment that is older than this when it arrives raises no alert.</summary>
-    [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
+    [DurationRange("01:00:00", "365.00:00:00")]
     public TimeSpan LateAfter { get; init; } = TimeSpan.FromDays(30);
 
     /// <summary>How long an import must have paused before the rest of it is processed.</summary>
-    [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
+    [DurationRange("00:00:00", "01:00:00")]
     public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(1.5);
 
     /// <summary>How long an imported message waits for earlier ones while more keep arriving.</summary>
-    [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
+    [DurationRange("00:00:00", "1.00:00:00")]
     public TimeSpan ImportWait { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>The time after which an undisputed payment counts as genuine.</summary>
-    [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
+    [DurationRange("01:00:00", "365.00:00:00")]
     public TimeSpan LabelMaturity { get; init; } = TimeSpan.FromDays(30);
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
+using Ecom.Hosting.Settings;
 using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Shops;
@@ -74,7 +75,7 @@ internal sealed partial class IngestionOptions
     public long MaxBytesInFlight { get; init; } = 64 * 1024 * 1024;
 
     /// <summary>The time in which a request body must arrive. Slower requests get 408.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "00:10:00")]
+    [DurationRange("00:00:01", "00:10:00")]
     public TimeSpan BodyTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
@@ -122,7 +123,7 @@ internal sealed partial class IngestionOptions
     public IReadOnlyList<string> Traits { get; init; } = [];
 
     /// <summary>How long a new key waits before customers are merged because of it.</summary>
-    [Range(typeof(TimeSpan), "00:00:00", "365.00:00:00")]
+    [DurationRange("00:00:00", "365.00:00:00")]
     public TimeSpan MatchDelay { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>

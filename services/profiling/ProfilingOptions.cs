@@ -15,25 +15,25 @@ internal sealed class ProfilingOptions
     /// How often profiles are updated with visits. Heavy load adds up to 8 seconds. Orders and other changes are
     /// applied twice a second.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
+    [DurationRange("00:00:00", "01:00:00")]
     public TimeSpan VisitInterval { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>How long an import must have paused before its profiles are computed.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.1", "00:05:00")]
+    [DurationRange("00:00:00.1", "00:05:00")]
     public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>The minimum time between two passes over all customers after the shop's day changes.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan AgingInterval { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>How often the predictions of all customers are recomputed.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "30.00:00:00")]
+    [DurationRange("00:00:01", "30.00:00:00")]
     public TimeSpan PredictionInterval { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>
     /// How long the queues must stay empty after a start or a backlog before time moves customers into audiences.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00", "00:10:00")]
+    [DurationRange("00:00:00", "00:10:00")]
     public TimeSpan BacklogSettleTime { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The maximum number of active audiences.</summary>
@@ -49,7 +49,7 @@ internal sealed class ProfilingOptions
     public DestinationOptions Destinations { get; init; } = new();
 
     /// <summary>How often association rules are mined.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "30.00:00:00")]
+    [DurationRange("00:00:01", "30.00:00:00")]
     public TimeSpan RuleInterval { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>The number of days of orders that rules are mined from, ending at the newest order.</summary>

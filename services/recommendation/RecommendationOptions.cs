@@ -32,18 +32,18 @@ internal sealed class RecommendationOptions
     public int SessionLength { get; init; } = 20;
 
     /// <summary>How long a session is kept after its last event, and how long searches are kept.</summary>
-    [Range(typeof(TimeSpan), "00:10:00", "90.00:00:00")]
+    [DurationRange("00:10:00", "90.00:00:00")]
     public TimeSpan SessionLifetime { get; init; } = TimeSpan.FromDays(7);
 
     /// <summary>How long an import must have paused before the lists of its visitors are computed.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.1", "00:05:00")]
+    [DurationRange("00:00:00.1", "00:05:00")]
     public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>
     /// How long a request waits for Redis before it gets a <c>degraded</c> response from memory, which holds popular
     /// products and the last lists of a few thousand visitors.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00.01", "00:01:00")]
+    [DurationRange("00:00:00.01", "00:01:00")]
     [FormerName("RedisPatience")]
     public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromMilliseconds(250);
 
@@ -56,11 +56,11 @@ internal sealed class RecommendationOptions
     public int NewArrivalDays { get; init; } = 30;
 
     /// <summary>How often popular and trending products are recounted.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
+    [DurationRange("00:00:01", "01:00:00")]
     public TimeSpan PopularInterval { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>How often the popular products of each segment are recounted.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan SegmentInterval { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The number of days of baskets, ending at the newest, that co-purchases are counted over.</summary>
@@ -72,11 +72,11 @@ internal sealed class RecommendationOptions
     public int TogetherMinBaskets { get; init; } = 3;
 
     /// <summary>How often products bought together are recounted while orders arrive or groups change.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan TogetherInterval { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>How often all lists are recomputed with the same model.</summary>
-    [Range(typeof(TimeSpan), "00:01:00", "30.00:00:00")]
+    [DurationRange("00:01:00", "30.00:00:00")]
     public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromHours(6);
 
     /// <summary>
@@ -93,21 +93,21 @@ internal sealed class RecommendationOptions
     public InterestWeights Weights { get; init; } = new();
 
     /// <summary>How long after a visitor's reaction to a recommendation an order is attributed to it.</summary>
-    [Range(typeof(TimeSpan), "00:01:00", "60.00:00:00")]
+    [DurationRange("00:01:00", "60.00:00:00")]
     public TimeSpan AttributionWindow { get; init; } = TimeSpan.FromDays(7);
 
     /// <summary>How long a cart or order waits for a click that may arrive after it.</summary>
-    [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
+    [DurationRange("00:00:00", "01:00:00")]
     [FormerName("OutcomePatience")]
     public TimeSpan AttributionDelay { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>A response that takes longer inside the service counts as slow.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.001", "00:01:00")]
+    [DurationRange("00:00:00.001", "00:01:00")]
     [FormerName("SlowAnswer")]
     public TimeSpan SlowResponseThreshold { get; init; } = TimeSpan.FromMilliseconds(50);
 
     /// <summary>How long after the end of an hour its click rate is measured.</summary>
-    [Range(typeof(TimeSpan), "00:00:00", "1.00:00:00")]
+    [DurationRange("00:00:00", "1.00:00:00")]
     public TimeSpan MeasureDelay { get; init; } = TimeSpan.FromMinutes(30);
 
     /// <summary>

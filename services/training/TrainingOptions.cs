@@ -29,7 +29,7 @@ internal sealed class TrainingOptions
     /// A run that takes longer is stopped and fails. A <c>vae</c> run needs up to three fits of half an hour for a
     /// million interactions.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:01", "2.00:00:00")]
+    [DurationRange("00:00:01", "2.00:00:00")]
     [FormerName("RunLimit")]
     public TimeSpan RunTimeout { get; init; } = TimeSpan.FromHours(4);
 
@@ -62,11 +62,11 @@ internal sealed class TrainingOptions
     public string? TorchPath { get; init; }
 
     /// <summary>How often the service checks for queued runs.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.050", "00:05:00")]
+    [DurationRange("00:00:00.050", "00:05:00")]
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>The time after which another replica takes over a crashed replica's run.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "00:10:00")]
+    [DurationRange("00:00:01", "00:10:00")]
     public TimeSpan LeaseDuration { get; init; } = TimeSpan.FromSeconds(15);
 
     /// <summary>How often a run is started if its replica crashes.</summary>
@@ -78,7 +78,7 @@ internal sealed class TrainingOptions
     public double MinimumGain { get; init; }
 
     /// <summary>The minimum time between runs of a model that drift or poor quality triggers.</summary>
-    [Range(typeof(TimeSpan), "00:00:00", "30.00:00:00")]
+    [DurationRange("00:00:00", "30.00:00:00")]
     public TimeSpan RetrainPause { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>For each model, the age at which it is retrained. <c>00:00:00</c> means never.</summary>
@@ -98,7 +98,7 @@ internal sealed class TrainingOptions
     public bool TrainFirstModel { get; init; } = true;
 
     /// <summary>How often the service checks whether a model needs retraining or a drift check.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.050", "1.00:00:00")]
+    [DurationRange("00:00:00.050", "1.00:00:00")]
     [FormerName("RetrainCheck")]
     public TimeSpan RetrainCheckInterval { get; init; } = TimeSpan.FromMinutes(5);
 
@@ -106,11 +106,11 @@ internal sealed class TrainingOptions
     public bool EnforceDataChecks { get; init; } = true;
 
     /// <summary>How long scheduled retraining waits after a data check has stopped a run.</summary>
-    [Range(typeof(TimeSpan), "00:00:00", "30.00:00:00")]
+    [DurationRange("00:00:00", "30.00:00:00")]
     public TimeSpan DataCheckPause { get; init; } = TimeSpan.FromHours(6);
 
     /// <summary>The time between a model's drift checks. <c>00:00:00</c> means never.</summary>
-    [Range(typeof(TimeSpan), "00:00:00", "30.00:00:00")]
+    [DurationRange("00:00:00", "30.00:00:00")]
     public TimeSpan DriftCheckInterval { get; init; } = TimeSpan.FromHours(6);
 
     /// <summary>How far a population stability index must exceed what chance explains.</summary>

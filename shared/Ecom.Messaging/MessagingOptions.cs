@@ -37,7 +37,7 @@ public sealed class MessagingOptions
     /// <summary>
     /// How long a queue may have no consumer, while the broker is reachable, before the bus is restarted.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    [DurationRange("00:00:01", "1.00:00:00")]
     [FormerName("ConsumerPatience")]
     public TimeSpan MissingConsumerTimeout { get; init; } = TimeSpan.FromSeconds(30);
 

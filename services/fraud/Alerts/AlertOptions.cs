@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Features;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Fraud.Alerts;
 
@@ -12,7 +13,7 @@ internal sealed class AlertOptions
     /// Payments with the same entity and leading reason join an alert if they were attempted within this time of its
     /// first payment (event time).
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:01", "7.00:00:00")]
+    [DurationRange("00:00:01", "7.00:00:00")]
     public TimeSpan DedupWindow { get; init; } = TimeSpan.FromMinutes(30);
 
     /// <summary>

@@ -1,5 +1,5 @@
-using System.ComponentModel.DataAnnotations;
 using Ecom.Contracts.Fraud;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Fraud.Cases;
 
@@ -7,19 +7,19 @@ namespace Ecom.Fraud.Cases;
 internal sealed class CaseOptions
 {
     /// <summary>The time in which a case of low severity is due.</summary>
-    [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
+    [DurationRange("00:01:00", "90.00:00:00")]
     public TimeSpan LowWithin { get; init; } = TimeSpan.FromDays(3);
 
     /// <summary>The time in which a case of medium severity is due.</summary>
-    [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
+    [DurationRange("00:01:00", "90.00:00:00")]
     public TimeSpan MediumWithin { get; init; } = TimeSpan.FromDays(1);
 
     /// <summary>The time in which a case of high severity is due.</summary>
-    [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
+    [DurationRange("00:01:00", "90.00:00:00")]
     public TimeSpan HighWithin { get; init; } = TimeSpan.FromHours(8);
 
     /// <summary>The time in which a case of critical severity is due.</summary>
-    [Range(typeof(TimeSpan), "00:01:00", "90.00:00:00")]
+    [DurationRange("00:01:00", "90.00:00:00")]
     public TimeSpan CriticalWithin { get; init; } = TimeSpan.FromHours(2);
 
     /// <summary>Returns the time allowed between opening and closing a case of the given severity.</summary>

@@ -10,14 +10,14 @@ namespace Ecom.Fraud.Rings;
 internal sealed class RingOptions
 {
     /// <summary>How long a payment links its customer to others with the same device or card.</summary>
-    [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
+    [DurationRange("01:00:00", "365.00:00:00")]
     public TimeSpan Window { get; init; } = TimeSpan.FromDays(30);
 
     /// <summary>
     /// How long a payment links customers with the same IP address, which changes hands sooner. It is capped at
     /// <c>Window</c>.
     /// </summary>
-    [Range(typeof(TimeSpan), "01:00:00", "365.00:00:00")]
+    [DurationRange("01:00:00", "365.00:00:00")]
     public TimeSpan AddressWindow { get; init; } = TimeSpan.FromDays(3);
 
     /// <summary>
@@ -53,7 +53,7 @@ internal sealed class RingOptions
     /// <summary>
     /// A payment attempted within this time of a campaign's latest payment joins its open alert (event time).
     /// </summary>
-    [Range(typeof(TimeSpan), "00:01:00", "30.00:00:00")]
+    [DurationRange("00:01:00", "30.00:00:00")]
     public TimeSpan CampaignWindow { get; init; } = TimeSpan.FromDays(1);
 
     /// <summary>Returns how long an entity of the given kind links customers.</summary>

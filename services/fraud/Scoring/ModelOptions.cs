@@ -28,13 +28,13 @@ internal sealed class ModelOptions
     /// A model is suspended when its latest training payment is older than this. Allow for labels taking weeks to
     /// arrive.
     /// </summary>
-    [Range(typeof(TimeSpan), "1.00:00:00", "3650.00:00:00")]
+    [DurationRange("1.00:00:00", "3650.00:00:00")]
     public TimeSpan MaxAge { get; init; } = TimeSpan.FromDays(90);
 
     /// <summary>
     /// How often drift and quality are checked. The review price is updated at most every ten minutes.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00.100", "1.00:00:00")]
+    [DurationRange("00:00:00.100", "1.00:00:00")]
     public TimeSpan CheckInterval { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The maximum number of payments from one week that are evaluated against their labels.</summary>

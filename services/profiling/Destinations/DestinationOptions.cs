@@ -1,4 +1,4 @@
-using System.ComponentModel.DataAnnotations;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Profiling.Destinations;
 
@@ -6,10 +6,10 @@ namespace Ecom.Profiling.Destinations;
 internal sealed class DestinationOptions
 {
     /// <summary>How often destinations look for new contacts, unsubscribes and changed predictions.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]
+    [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>How long a destination may take to respond.</summary>
-    [Range(typeof(TimeSpan), "00:00:01", "00:05:00")]
+    [DurationRange("00:00:01", "00:05:00")]
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(20);
 }

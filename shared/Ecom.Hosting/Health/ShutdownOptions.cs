@@ -1,4 +1,4 @@
-using System.ComponentModel.DataAnnotations;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Hosting.Health;
 
@@ -10,6 +10,6 @@ internal sealed class ShutdownOptions
     /// <summary>
     /// How long a service keeps serving after SIGTERM while it reports that it is not ready. The maximum is 5 minutes.
     /// </summary>
-    [Range(typeof(TimeSpan), "00:00:00", "00:05:00")]
+    [DurationRange("00:00:00", "00:05:00")]
     public TimeSpan Delay { get; set; }
 }

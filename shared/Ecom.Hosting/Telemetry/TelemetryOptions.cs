@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Hosting.Telemetry;
 
@@ -24,10 +25,10 @@ public sealed class TelemetryOptions
     public double? SampleRatio { get; init; }
 
     /// <summary>A request that takes this long leaves a span even if it is not sampled.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.001", "1.00:00:00")]
+    [DurationRange("00:00:00.001", "1.00:00:00")]
     public TimeSpan SlowRequest { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>A message or job run that takes at least this long exports a span even if it was not sampled.</summary>
-    [Range(typeof(TimeSpan), "00:00:00.001", "1.00:00:00")]
+    [DurationRange("00:00:00.001", "1.00:00:00")]
     public TimeSpan SlowWork { get; init; } = TimeSpan.FromSeconds(5);
 }
