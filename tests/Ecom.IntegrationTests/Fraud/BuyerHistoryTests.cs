@@ -98,9 +98,11 @@ public sealed class BuyerHistoryTests(DefaultFixture fixture) : IClassFixture<De
     [Fact]
     public async Task The_usual_amount_of_an_old_history_is_that_of_the_payments_before()
     {
+        // At night, these amounts would be held, and held payments do not count.
+        var sinceNoon = _now.TimeOfDay.TotalDays - 0.5;
         for (var order = 0; order < 10; order++)
         {
-            await AssessAsync(new { amount = 30_000 + order }, daysAgo: 900 - order);
+            await AssessAsync(new { amount = 30_000 + order }, daysAgo: 900 + sinceNoon - order);
         }
 
         var next = await AssessAsync(new { amount = 60_010 }, daysAgo: 880);
