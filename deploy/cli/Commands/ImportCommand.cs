@@ -26,54 +26,9 @@ internal static class ImportCommand
 
     private static readonly Option<bool> _yes = new("--yes") { Description = "Skips the confirmation." };
 
-    private static readonly Option<string?> _map = new("--map")
-    {
-        Description = "A column mapping file; see docs/connect/importing.md.",
-    };
-
     private static readonly Option<string?> _saveMap = new("--save-map")
     {
         Description = "Saves the detected mapping to a file that you can edit.",
-    };
-
-    private static readonly Option<string[]> _answers = new(FormatPrompt.AnswerOption)
-    {
-        Description = "Answers a question about a file, as ID=VALUE. Repeat it for each question.",
-    };
-
-    private static readonly Option<string?> _dates = new("--dates")
-    {
-        Description = "The order of day and month in dates such as 05/03/2026.",
-    };
-
-    private static readonly Option<string?> _decimal = new("--decimal")
-    {
-        Description = "The decimal separator.",
-    };
-
-    private static readonly Option<string?> _ids = new("--ids")
-    {
-        Description = "Whether a column of ids such as 1,001 holds numbers with a thousands separator.",
-    };
-
-    private static readonly Option<string?> _repeatedRows = new("--repeated-rows")
-    {
-        Description = "Whether identical rows of one order all count. Default: keep, unless the mapping says drop.",
-    };
-
-    private static readonly Option<string?> _encoding = new("--encoding")
-    {
-        Description = "Encoding of text, such as windows-1251. Default: detects UTF-8, UTF-16 or cp1252.",
-    };
-
-    private static readonly Option<string?> _timeZone = new("--time-zone")
-    {
-        Description = "Time zone for times without one, such as Europe/Berlin. Default: the shop's.",
-    };
-
-    private static readonly Option<string?> _currency = new("--currency")
-    {
-        Description = "Currency for amounts without one, such as EUR. Default: the shop's.",
     };
 
     private static readonly Option<bool> _moveToPresent = new("--move-to-present")
@@ -101,20 +56,16 @@ internal static class ImportCommand
 
     public static Command Create()
     {
-        _dates.AcceptOnlyFromAmong("day-first", "month-first");
-        _decimal.AcceptOnlyFromAmong("point", "comma");
-        _ids.AcceptOnlyFromAmong("numbers", "as-written");
-        _repeatedRows.AcceptOnlyFromAmong("keep", "drop");
         var command = new Command("import",
             "Imports a shop's exports after a preview and confirmation. Run it again to resume.")
         {
-            _files, _dryRun, _yes, _map, _saveMap, _dates, _decimal, _ids, _encoding, _timeZone, _currency,
-            _repeatedRows, _answers, _moveToPresent, _noTraining, _rejected, _json, _url, _key,
+            _files, _dryRun, _yes, _saveMap, _moveToPresent, _noTraining, _rejected, _json, _url, _key,
             OnlineRetail(), Undo(),
         };
+        ReadingOptions.AddTo(command);
         command.SetAction(async (parsed, cancellation) =>
         {
-            var answers = ParseAnswers(parsed);
+            var answers = ReadingOptions.GetAnswers(parsed);
             int? code;
             do
             {
@@ -143,7 +94,7 @@ internal static class ImportCommand
         var isDry = parsed.GetValue(_dryRun);
         var target = FindTarget(parsed, isDry);
         var shop = await ShopSettingsLookup.FindAsync(target, cancellation);
-        var options = GetOptions(parsed) with { Answers = answers };
+        var options = ReadingOptions.Get(parsed) with { Answers = answers };
         using var reader = new HistoryReader(options.ToReadOptions(shop));
         var saved = target is null ? null
             : await target.TryGetAsync("v1/import-mappings", TimeSpan.FromSeconds(10), cancellation);
@@ -237,32 +188,6 @@ internal static class ImportCommand
         {
             return null;
         }
-    }
-
-    private static ImportOptions GetOptions(ParseResult parsed) => new()
-    {
-        Mappings = parsed.GetValue(_map) is not { } map ? null
-            : [.. MappingFile.Load(map).Select(mapping => JsonElement.Parse(MappingFile.ToJson([mapping])))],
-        Dates = parsed.GetValue(_dates),
-        DecimalSeparator = parsed.GetValue(_decimal),
-        Ids = parsed.GetValue(_ids),
-        RepeatedRows = parsed.GetValue(_repeatedRows),
-        Encoding = parsed.GetValue(_encoding),
-        TimeZone = parsed.GetValue(_timeZone),
-        Currency = parsed.GetValue(_currency),
-    };
-
-    private static Dictionary<string, string> ParseAnswers(ParseResult parsed)
-    {
-        var answers = new Dictionary<string, string>();
-        foreach (var answer in parsed.GetValue(_answers) ?? [])
-        {
-            var split = answer.LastIndexOf('=') is > 0 and var at ? at
-                : throw new SetupException($"{_answers.Name} {answer}: write ID=VALUE, as the question shows it.");
-            answers[answer[..split]] = answer[(split + 1)..];
-        }
-
-        return answers;
     }
 
     // Scripts can confirm too: echo y | ./ecom import FILE.
