@@ -53,6 +53,7 @@ internal static class Composition
         builder.Services.AddSingleton<ForecastStore>();
         builder.Services.AddSingleton<RunStore>().AddSingleton<ArrivingHistoryStore>();
         builder.Services.AddSingleton<ShopEstimateStore>().AddSingleton<PlannedGrowthStore>();
+        builder.Services.AddSingleton<ForecastBasisStore>();
         builder.Services.AddSingleton<OutlookReader>();
         builder.Services.AddSingleton<OutlookScopeReader>().AddSingleton<KnownDaysReader>();
         builder.Services.AddSingleton<SearchQuery>();
@@ -98,6 +99,7 @@ internal static class Composition
         app.MapForecasts();
         app.MapMethods();
         app.MapGrowth();
+        app.MapForecastBases();
         app.MapGroups();
         app.MapLaunches();
         app.MapTotals();

@@ -25,7 +25,7 @@ internal sealed class ForecastingOptions
     [Range(7, 365)]
     public int HorizonDays { get; init; } = 28;
 
-    /// <summary>How many days of sales a forecast uses. A yearly season needs at least 350.</summary>
+    /// <summary>How many days of sales a forecast uses. A yearly season needs a year.</summary>
     [Range(28, 3_650)]
     public int HistoryDays { get; init; } = 1_100;
 

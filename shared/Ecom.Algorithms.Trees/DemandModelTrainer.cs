@@ -54,7 +54,6 @@ public sealed class DemandModelTrainer
 
     private readonly List<DemandHistory> _sample = [];
     private readonly Random _random = new(1);
-    private readonly NewProducts _newProducts = new();
     private readonly OfferColumns _offers = new();
     private int _sellers;
     private int _seen;
@@ -72,7 +71,6 @@ public sealed class DemandModelTrainer
         }
 
         _offers.Add(product);
-        _newProducts.Add(product.Kind, product.Units);
         _sellers += product.Orders.TakeLast(ExponentialDecay.Days).Sum() >= MinOrders ? 1 : 0;
         if (product.Units.Length < DemandExample.MinSeriesLength)
         {
@@ -91,25 +89,24 @@ public sealed class DemandModelTrainer
         }
     }
 
-    /// <summary>Fits the model, except for its trees.</summary>
+    /// <summary>Fits the model. Its methods are trained when they are first used.</summary>
     /// <param name="backtestDays">The number of most recent days that back-tests forecast.</param>
     /// <param name="policy">The terms on which the safety stock is calibrated, or null to leave it.</param>
     public DemandModel Fit(int backtestDays, StockPolicyOptions? policy = null)
     {
-        if (_sellers < MinSellers)
-        {
-            return new DemandModel(_newProducts, (_, _) => null, _sample, policy);
-        }
-
         // Tastes change within weeks in one shop, and hardly in a year in another.
-        var memory = _memories.MinBy(one => _sample.Sum(product => ComputeError(product, one)))!;
+        var memory = new Lazy<ExponentialDecay>(
+            () => _memories.MinBy(one => _sample.Sum(product => ComputeError(product, one)))!);
         var trees = new Lazy<(DemandTrees All, DemandTrees Before)?>(() => FitTrees(backtestDays));
-        return new DemandModel(_newProducts, GetMethod, _sample, policy);
+        return new DemandModel(GetMethod, _sample, policy);
 
-        IForecaster GetMethod(DemandHistory product, string? method) =>
-            method == BoostedMean.Method && trees.Value is var (all, before)
-                ? new BoostedMean(product, new DemandRow(product, _offers), all, before)
-                : new ShopShare(product, memory);
+        IForecaster? GetMethod(DemandHistory product, string method) => _sellers < MinSellers ? null : method switch
+        {
+            ShopShare.Method => new ShopShare(product, memory.Value),
+            BoostedMean.Method when trees.Value is var (all, before) =>
+                new BoostedMean(product, new DemandRow(product, _offers), all, before),
+            _ => null,
+        };
     }
 
     // Returns null if data is scarce or simpler methods did better.

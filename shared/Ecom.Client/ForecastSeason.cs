@@ -1,7 +1,7 @@
 namespace Ecom.Client;
 
 /// <summary>The yearly season that a forecast follows.</summary>
-/// <param name="Source">Whose sales it was mainly learnt from: product, group, category, shop or similar.</param>
+/// <param name="Source">Whose sales it was mainly learnt from: product, group, category or shop.</param>
 /// <param name="SourceId">The product ID, group ID or category; null for the other sources.</param>
 /// <param name="HistoryDays">The number of days of sales that it was learnt from.</param>
 /// <param name="Months">The daily demand in January to December, relative to the year's mean.</param>

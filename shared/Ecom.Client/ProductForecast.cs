@@ -47,6 +47,9 @@ public sealed record ProductForecast(
     /// <summary>The yearly season that the forecast follows; null if none was found.</summary>
     public ForecastSeason? Season { get; init; }
 
+    /// <summary>The recent rate, and each cause that moves the forecast away from it.</summary>
+    public ForecastExplanation? Explanation { get; init; }
+
     /// <summary>The prediction intervals of the 28-day total; null for forecasts stored by older versions.</summary>
     public ForecastIntervals? Next28DaysIntervals { get; init; }
 

@@ -72,12 +72,17 @@ internal sealed partial class AssortmentForecaster(
                 {
                     var forecast = group is null
                         ? forecaster.Forecast(product, shop, known, origin, now)
-                        : group.Split(product, GetPlan(product, group), forecaster.Options.HorizonDays);
+                        : group.Split(
+                            product, Explain(product), GetPlan(product, group), forecaster.Options.HorizonDays);
                     yield return YearComparison.AddWarning(
-                        forecast, product, 1 + shop.PlannedGrowth?.Rate ?? known.Growth?.Expected ?? 1);
+                        forecast, product, 1 + shop.PlannedGrowth?.Rate ?? known.Shop.Total.Growth ?? 1);
                 }
             }
         }
+
+        private Explanation Explain(ProductHistory product) => product.Series.Days is []
+            ? Explanation.None
+            : Explanation.Start(product, known.GetDaily(product, shop, origin), shop);
 
         private SalesPlan GetPlan(ProductHistory product, GroupForecast group) =>
             new(product, shop, known, forecaster.Options, origin, now, group.GetOutlook(product.Sales.ProductId));
@@ -105,7 +110,7 @@ internal sealed partial class AssortmentForecaster(
         private GroupForecast? EstimateLaunch(ProductHistory[] members, LaunchPlan plan, string? method)
         {
             var (launch, id) = (plan.Launch, plan.Launch.SourceId);
-            var origins = Divide(plan.Source.Select(AtUsualPrice))
+            var origins = Divide(plan.Source.Select(one => AtUsualPrice(one) with { IsModel = true }))
                 .FirstOrDefault(set => set.Any(one => one.Group == id || one.Sales.ProductId == id));
             var source = origins is null ? null : Estimate(origins, origins is [var only] ? only.Method : null);
             if (source is null && launch.Units is null)
@@ -116,14 +121,11 @@ internal sealed partial class AssortmentForecaster(
             var demand = new GroupDemand(
                 members, shop, known.Prices, known.Curves, origin, launch.FirstDay, source?.Demand);
             var history = demand.History with { Method = method, SeasonSource = source?.SeasonSource };
-
-            // The plan takes the place of what the shared model knows about new products.
-            var alone = known with { Demand = null, Reconciliation = null };
             var forecast = LaunchForecast.Blend(
                 launch,
                 origins?[0].Group == id ? source?.Total.Outlook : source?.GetOutlook(id!),
                 demand,
-                demand.HasSales ? forecaster.Forecast(history, shop, alone, origin, now) : null,
+                demand.HasSales ? forecaster.Forecast(history, shop, known, origin, now) : null,
                 launch.FirstDay > origin ? EstimateFromSales(members, method)?.Total.Outlook : null,
                 origin);
             return new GroupForecast(demand, forecast) { SeasonSource = history.SeasonSource ?? history };

@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Demand;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Histories;
@@ -8,7 +9,9 @@ namespace Ecom.Forecasting.Demand;
 /// <summary>Forecasts the demand for a product using the service's options.</summary>
 internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
 {
-    private readonly DemandPlanner _config = new(options.Value.HorizonDays, options.Value.BacktestOrigins);
+    private const int Week = 7;
+
+    private readonly DemandPlanner _planner = new(options.Value.HorizonDays, options.Value.BacktestOrigins);
 
     public ForecastingOptions Options => options.Value;
 
@@ -22,25 +25,33 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
     {
         var planned = new SalesPlan(product, shop, known, Options, origin, now);
         var completeDays = product.Series.Days.Count(day => day <= origin);
-        product = product.SinceOnSale(shop);
-        var usual = known.Usual(product, shop);
-        var reconciled = product.Method is null
-            ? known.Reconciliation?.GetFactors(usual.History, planned.Days.Length)
-            : null;
-        double[] factors =
-        [
-            .. planned.Days.Select((day, at) => planned.Factors[at] * usual.FactorOn(day) * (reconciled?[at] ?? 1)
-                * (shop.PlannedGrowth?.GetFactor(at, known.Growth?.Expected ?? 1) ?? 1)
-                * known.Events.GetFactor(shop.Events.On(day, product.Prices.Category), usual.Season?.On(day) ?? 1)),
-        ];
-        var plan = _config.Plan(
-            usual.History,
-            history => known.FindDemandModel(product, usual)?.GetForecaster(history, product.Method),
-            factors,
-            product.Method,
-            completeDays > 0 ? product.Today : null,
-            known.Demand?.Volatility,
-            known.FindLastYear(product, shop, usual));
+        var trust = shop.Bases.IsRecent(product) ? Trust.None
+            : product.IsModel || product.SeasonSource is not null ? known.Shop.Trust.ForLaunch()
+            : known.Shop.Trust;
+        var demand = new ProductDemand(product, shop, known, origin, trust);
+        var (estimate, usual, days) = (demand.Estimate, demand.Usual, planned.Days);
+        var pinned = product.Method is not { } name ? null
+            : _planner.FindMethod(name, usual) ?? known.Demand?.GetForecaster(usual, name);
+        var (rates, season) = (estimate.GetRates(days.Length, trust), Array.ConvertAll(days, demand.Adjusted.FactorOn));
+        var measured = known.GetTotal(shop).Growth ?? 1;
+        double[] growth = [.. days.Select((_, at) => shop.PlannedGrowth?.GetFactor(at, measured) ?? 1)];
+        var events = Array.ConvertAll(days, day =>
+            known.Events.GetFactor(shop.Events.On(day, product.Prices.Category), estimate.GetIndex(day, trust)));
+        var expected = new ExpectedDemand(
+            [.. rates.Zip(season, (units, index) => units / index)],
+            planned.Factors.Times(season).Times(growth).Times(events))
+        {
+            Doubt = pinned is null ? estimate.GetDoubt(rates.Take(Week).Average()) : null,
+        };
+        var plan = _planner.Plan(
+            usual, expected, pinned, completeDays > 0 ? product.Today : null, known.Demand?.Volatility);
+        var units = plan.Usual.Times(season);
+        var changes = estimate.GetChanges(demand.Daily, units.Take(Week).Average());
+        var start = Explanation.Start(product, demand.Daily, shop);
+        var steps = (pinned is null ? start.AddCauses(estimate, trust, plan.Weekdays) : start)
+            .Add(pinned is null ? ForecastCause.Today : ForecastCause.Method, units)
+            .Add(ForecastCause.Growth, units = units.Times(growth))
+            .Add(ForecastCause.Event, units = units.Times(events));
         var (selected, forecast) = (plan.Selected, plan.Selected.Forecast);
         var source = product.SeasonSource ?? product;
         return planned.Complete(new ProductForecast
@@ -56,10 +67,11 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             High95 = forecast.High95,
             Outlook = plan.Outlook,
             Season = ForecastResponses.ToSeason(
-                usual.Season, source.Sales.ProductId, source is { IsMerged: true, Group: not null }, origin),
+                estimate, trust, source.Sales.ProductId, source is { IsMerged: true, Group: not null }, origin),
+            Steps = planned.Explain(steps, units),
             Backtests = [.. selected.Backtests.Select(ForecastResponses.ToBacktest)],
-            ChangeKinds = [.. plan.Changes.Select(change => DemandWarnings.GetName(change.Kind))],
-            ChangeWarning = DemandWarnings.Describe(plan.Changes, isGroup: product.Group is not null),
+            ChangeKinds = [.. changes.Select(change => DemandWarnings.GetName(change.Kind))],
+            ChangeWarning = DemandWarnings.Describe(changes, isGroup: product.Group is not null),
             HistoryDays = completeDays,
             TotalErrors = [.. selected.Winner.Errors.Select(errors => errors.Take(28).Sum()).Reverse()],
         });

@@ -27,6 +27,7 @@ internal sealed class DemandReader(
     EventStore events,
     FixedMethodStore methods,
     PlannedGrowthStore growth,
+    ForecastBasisStore bases,
     Shop shop,
     IOptions<ForecastingOptions> options)
 {
@@ -49,10 +50,13 @@ internal sealed class DemandReader(
             .. PublicHolidays.GetEvents(HolidayCountry, FirstDay(origin).Year, origin.Year + 2),
         ]),
         PlannedGrowth = await growth.FindAsync(cancellation),
+        Bases = new(await bases.ReadAsync(cancellation)),
         UsualUnits = await sales.ReadUsualUnitsAsync(FirstDay(origin), origin, cancellation),
     };
 
-    /// <summary>Reads the complete days of products and groups, retired ones too, as learning requires.</summary>
+    /// <summary>
+    /// Reads the complete days of products and groups, retired and gone ones too, as learning requires.
+    /// </summary>
     /// <param name="after">Products after this id.</param>
     /// <param name="origin">The last day of every series.</param>
     /// <param name="shop">The shop's daily data.</param>
@@ -86,7 +90,8 @@ internal sealed class DemandReader(
         string after, SalesWindow window, ShopDays shop, [EnumeratorCancellation] CancellationToken cancellation)
     {
         var count = -1;
-        var keys = await assortment.ReadKeysAsync(after, window.SoldSince, cancellation);
+        var keys = await assortment.ReadKeysAsync(
+            after, window.IsForLearning ? window.From : window.SoldSince, cancellation);
         foreach (var batch in keys.GroupBy(one => (count += one.Products) / BatchSize, one => one.Key))
         {
             yield return await ReadActiveAsync([.. batch], window, shop, cancellation);
@@ -97,7 +102,7 @@ internal sealed class DemandReader(
         string[] ids, SalesWindow window, ShopDays shop, CancellationToken cancellation)
     {
         var products = await ReadGroupsAsync(ids, window, shop, cancellation);
-        if (window.To > window.Origin)
+        if (!window.IsForLearning)
         {
             products = await AddLaunchesAsync(products, [], window, shop, cancellation);
         }
@@ -108,10 +113,11 @@ internal sealed class DemandReader(
             .. from members in AssortmentForecaster.Divide(products)
                let recent = members.SelectMany(one => one.Sales.Days).Where(day => day >= window.SoldSince)
                let isLaunch = members[0].Launch is not null
-               where active.Contains(members)
+               let isGone = !active.Contains(members)
+               where !isGone || window.IsForLearning
                let onlyToday = !isLaunch && recent.All(day => day > window.Origin)
                from product in members
-               select product with { SoldOnlyToday = onlyToday },
+               select product with { SoldOnlyToday = onlyToday, IsGone = isGone },
         ];
     }
 

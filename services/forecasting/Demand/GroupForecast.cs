@@ -36,7 +36,11 @@ internal sealed class GroupForecast(GroupDemand demand, ProductForecast total)
     }
 
     /// <summary>Returns a variant's forecast under its own plan. Its back-tests are those of the group.</summary>
-    public ProductForecast Split(ProductHistory variant, SalesPlan plan, int horizon)
+    /// <param name="variant">The variant.</param>
+    /// <param name="own">The explanation of its own recent sales.</param>
+    /// <param name="plan">What is planned for it.</param>
+    /// <param name="horizon">The days that get intervals.</param>
+    public ProductForecast Split(ProductHistory variant, Explanation own, SalesPlan plan, int horizon)
     {
         var (usual, share) = (GetOutlook(variant.Sales.ProductId), GetShare(variant.Sales.ProductId).Share);
         var outlook = usual with
@@ -53,6 +57,9 @@ internal sealed class GroupForecast(GroupDemand demand, ProductForecast total)
             Low95 = Array.ConvertAll(days, day => day.Low95),
             High95 = Array.ConvertAll(days, day => day.High95),
             Outlook = outlook,
+            Steps = plan.Explain(
+                own.Join(demand.Variants.Length > 1 ? ForecastCause.Group : ForecastCause.Launch, total.Steps, share),
+                [.. plan.Days.Select((_, day) => UnitsOn(usual, day))]),
             Backtests = [.. total.Backtests.Select(test => test with { Rmse = test.Rmse * share })],
             TotalErrors = total.TotalErrors?.Select(error => error * share).ToArray(),
             GroupShare = demand.Variants.Length > 1 ? share : null,

@@ -56,7 +56,8 @@ internal static class LaunchForecast
             past.Zip(series.Units, Math.Max).Sum(units => units >= usual / 2 ? 1 : units / usual),
             Math.Max(past.Sum(), series.Units.Sum()) / VariantDays.GetOrderSize(sales.Variants));
         var perDay = series.Units.TakeLast(RecentDays).DefaultIfEmpty().Average();
-        var excess = perDay / Math.Max(OffSeason * usual, past.TakeLast(RecentDays).DefaultIfEmpty().Average());
+        var lately = past.TakeLast(RecentDays).DefaultIfEmpty().Average();
+        var excess = perDay / Math.Max(OffSeason * usual, lately);
         var variance = (launch.Like is null ? PlanVariance : LikeVariance) + (source?.LevelVariance ?? 0);
         var outlook = new DemandOutlook(
             [.. Enumerable.Range(0, OutlookDays).Select(day => (float)UnitsOn(day))],
@@ -66,7 +67,9 @@ internal static class LaunchForecast
         {
             Tails = source?.Tails ?? DemandTails.Normal,
         };
-        return (own ?? WithoutSales(launch, origin)) with { Outlook = outlook, LaunchWeight = weight };
+        var forecast = own ?? WithoutSales(launch, origin);
+        var steps = forecast.Steps.Add(ForecastCause.Launch, Array.ConvertAll(outlook.Units, units => (double)units));
+        return forecast with { Outlook = outlook, LaunchWeight = weight, Steps = steps };
 
         double Mix(double planned, double sold) => (weight * planned) + ((1 - weight) * sold);
         double Planned(int day) => source is null ? rate : launch.Factor * GroupForecast.UnitsOn(source, day);
@@ -76,10 +79,15 @@ internal static class LaunchForecast
             ? Math.Max(perDay, Planned(day) * Math.Max(1, excess))
             : double.MaxValue;
 
+        // Nor do they lower it.
+        double Own(int day) => Math.Clamp(
+            GroupForecast.UnitsOn(own!.Outlook!, day),
+            lately < OffSeason * usual && weight > 0 ? Planned(day) : 0, Limit(day));
+
         // A number of units says nothing about the time after its period until the product has sold.
         double UnitsOn(int day) =>
             origin.AddDays(day + 1) < launch.FirstDay ? (before is null ? 0 : GroupForecast.UnitsOn(before, day))
-            : own is not null ? Mix(Planned(day), Math.Min(GroupForecast.UnitsOn(own.Outlook!, day), Limit(day)))
+            : own is not null ? Mix(Planned(day), Own(day))
             : origin.AddDays(day + 1) > launch.LastDay ? 0
             : Mix(Planned(day), 0);
     }

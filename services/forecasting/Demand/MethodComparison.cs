@@ -32,7 +32,7 @@ internal sealed class MethodComparison(
         {
             return ForecastWith(null) is not { } automatic ? null : (
                 automatic.Method,
-                [.. DemandMethods.Names.Select(ForecastWith).OfType<ProductForecast>()
+                [automatic, .. DemandMethods.Names.Select(ForecastWith).OfType<ProductForecast>()
                     .Where(forecast => forecast.Method == forecast.FixedMethod)]);
         }
         finally

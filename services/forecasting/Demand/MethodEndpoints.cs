@@ -31,7 +31,7 @@ internal static class MethodEndpoints
         app.MapPut("/v1/products/{productId}/method", PutMethod)
             .WithSummary("Sets a fixed forecasting method for a product.")
             .WithDescription("The product's forecast and reorder proposal are updated in the same way as after a sale. "
-                + $"`method` is one of {_names}. The first three are trained on the entire shop, and need enough "
+                + $"`method` is one of {_names}. The first two are trained on the entire shop, and need enough "
                 + "of its sales. While the fixed method is unavailable, the default "
                 + "method is used and the forecast includes a warning. arima, mstl and combined add a few tenths of a "
                 + "second per product to each run.")
@@ -73,7 +73,7 @@ internal static class MethodEndpoints
     {
         if (sent.Method is not { } name || !DemandMethods.Names.Contains(name))
         {
-            return ApiErrors.Invalid("method", $"One of {_names}.");
+            return ApiErrors.Invalid("method", $"One of {_names}. For the default, delete the fixed method.");
         }
 
         if (await ValidateAsync(productId, sales, cancellation) is { } problem)

@@ -20,6 +20,8 @@ internal sealed class SalesPlan
     private readonly PriceResponse? _response;
     private readonly double[] _ratios;
     private readonly double[] _lists;
+    private readonly double[] _effects;
+    private readonly bool _isRecent;
 
     /// <param name="product">The product.</param>
     /// <param name="shop">The shop's daily data.</param>
@@ -38,6 +40,7 @@ internal sealed class SalesPlan
         DemandOutlook? expected = null)
     {
         (_product, _now, _response) = (product, now, known.FindResponse(product));
+        _isRecent = shop.Bases.IsRecent(product);
         var perDay = expected?.Sum(0, BaselineDays) / BaselineDays
             ?? product.Series.Units.TakeLast(BaselineDays).DefaultIfEmpty().Average();
         _terms = new OrderTerms(options, product.Supply, product.Sales.LastDay)
@@ -48,17 +51,18 @@ internal sealed class SalesPlan
         Days = [.. Enumerable.Range(1, OrderTerms.GetOutlookDays(_policy, origin, now)).Select(origin.AddDays)];
         _ratios = Array.ConvertAll(Days, day => shop.Calendar.PlannedRatioOn(day, product.Prices));
         _lists = Array.ConvertAll(Days, product.Prices.ListRatioOn);
-        if (_response is not null && YearlyMarkdowns.GetRatios(product, shop.Calendar, Days) is { } yearly)
+        if (_response is not null && !_isRecent
+            && YearlyMarkdowns.GetRatios(product, shop.Calendar, Days) is { } yearly)
         {
             _ratios = [.. _ratios.Zip(yearly, (planned, ratio) => planned * ratio)];
             _lists = [.. _lists.Zip(yearly, (planned, ratio) => planned * ratio)];
         }
 
+        _effects = [.. _ratios.Zip(_lists, (ratio, list) => _response?.FactorAt(ratio, ratio < list) ?? 1)];
         Factors =
         [
-            .. Days.Select((day, at) => day < product.FirstDay || day > product.Sales.LastDay
-                ? 0
-                : (_response?.FactorAt(_ratios[at], _ratios[at] < _lists[at]) ?? 1) * product.CorrectionOn(day)),
+            .. Days.Select((day, at) =>
+                day < product.FirstDay || day > product.Sales.LastDay ? 0 : _effects[at] * product.CorrectionOn(day)),
         ];
     }
 
@@ -67,6 +71,15 @@ internal sealed class SalesPlan
 
     /// <summary>The factor by which the plan changes the demand of each day.</summary>
     public double[] Factors { get; }
+
+    /// <summary>Adds the causes that lead from daily units to those with the factors.</summary>
+    public Explanation Explain(Explanation start, double[] units)
+    {
+        var priced = units.Times(_effects);
+        return start.Add(ForecastCause.Price, priced)
+            .Add(ForecastCause.Correction, priced.Times(Array.ConvertAll(Days, _product.CorrectionOn)))
+            .Add(ForecastCause.NotOnSale, units.Times(Factors));
+    }
 
     /// <summary>Adds totals, prices and stock levels to a forecast whose units include the factors.</summary>
     public ProductForecast Complete(ProductForecast demand)
@@ -78,6 +91,7 @@ internal sealed class SalesPlan
         {
             ProductId = sales.ProductId,
             FixedMethod = _product.Method,
+            Explanation = demand.Steps.ToResponse(_isRecent),
             EconomicDays = _terms.EconomicDays,
             Next28Days = total.Expected,
             TotalLow80 = total.Low80,

@@ -1,10 +1,9 @@
+using Ecom.Algorithms.Demand;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Pricing;
-using Ecom.Algorithms.Seasons;
 using Ecom.Algorithms.Trees;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Histories;
-using Ecom.Forecasting.Seasons;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Forecasting.Variants;
 
@@ -12,9 +11,11 @@ namespace Ecom.Forecasting.Demand;
 
 /// <summary>The models that all products of a shop share.</summary>
 /// <param name="Prices">The response of demand to price.</param>
-/// <param name="Demand">The shared demand model, or null if none has been learnt.</param>
+/// <param name="Demand">The uncertainty and the trained methods, or null if they have not been learnt.</param>
 internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
 {
+    private const double MaxBulkShare = 0.02;
+
     public static SharedModels None { get; } = new(PriceResponses.None, null);
 
     /// <summary>The effects of events.</summary>
@@ -23,17 +24,14 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
     /// <summary>The size curves of the categories.</summary>
     public CategoryCurves Curves { get; init; } = new();
 
-    /// <summary>The yearly seasons, or null if the shop is younger than a year.</summary>
-    public SeasonModel? Seasons { get; init; }
+    /// <summary>The shop's growth and seasons, and how far each cause came true in its past.</summary>
+    public ShopDemandModel Shop { get; init; } = ShopDemandModel.None;
 
-    /// <summary>The shop's growth, or null if it cannot be measured.</summary>
-    public MeasuredGrowth? Growth { get; init; }
+    /// <summary>The shop's units divided by those without bulk orders, which no product's forecast has.</summary>
+    public double BulkFactor { get; init; } = 1;
 
-    /// <summary>Holds the products against the shop's total, or null if the shop has too few.</summary>
-    public Reconciliation? Reconciliation { get; init; }
-
-    /// <summary>The shop's sales divided by those of its forecasts, which lack new products and bulk orders.</summary>
-    public double WholeShopFactor { get; init; } = 1;
+    /// <summary>The number of products and groups that are forecast.</summary>
+    public int Products { get; init; }
 
     /// <summary>Learns the models from all products.</summary>
     /// <param name="read">Reads the products, group by group. It is called once for each pass.</param>
@@ -49,7 +47,7 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
         CancellationToken cancellation)
     {
         var responses = new PriceResponseTrainer { TrustsFewOccasions = shop.Calendar.HasPromotions(shop.Lines.Keys) };
-        await foreach (var product in read().Where(one => one.Series.Days.Length > 0))
+        await foreach (var product in read().Where(one => one is { IsGone: false, Series.Days: [_, ..] }))
         {
             var past = shop.Calendar.PricesOn(product.Series.Days, product.Prices);
             responses.Add(
@@ -63,69 +61,41 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
         }
 
         // The other passes use the demand that each product would have had at its list price.
-        var known = new SharedModels(responses.Fit(), null);
-        if (SeasonalSales.CreateCalendar(shop, origin) is { } calendar)
-        {
-            var (seasons, growth) = (new SeasonTrainer(calendar), new GrowthEstimator());
-            await foreach (var (product, sales) in GroupDemand.MergeAsync(read(), shop, known.Prices).ConvertAllAsync(
-                one => (one, SeasonalSales.From(calendar, one, known.AtListPrice(one, shop), shop)), cancellation))
-            {
-                seasons.Add(sales, SeasonalSales.GetCategories(product));
-                growth.Add(sales);
-            }
-
-            var traffic = SeasonalSales.GetTraffic(calendar, shop);
-            known = known with { Seasons = seasons.Fit(traffic), Growth = growth.Fit() };
-        }
-
+        var known = await new SharedModels(responses.Fit(), null).LearnShopAsync(read(), shop, origin, cancellation);
         var learning = new DemandModelTrainer();
         var events = new EventLearning(shop.Events);
         var curves = new CategoryCurves();
-        var total = new ShopTotal(shop, origin);
-        await foreach (var (product, adjusted) in GroupDemand.MergeAsync(read(), shop, known.Prices, curves)
-            .ConvertAllAsync(one => (one, known.WithoutSeason(one.SinceOnSale(shop), shop)), cancellation))
+        await foreach (var demand in GroupDemand
+            .MergeAsync(read().Where(one => !one.IsGone), shop, known.Prices, curves)
+            .ConvertAllAsync(one => new ProductDemand(one, shop, known, origin, known.Shop.Trust), cancellation))
         {
-            var (history, days, _, _) = adjusted;
-            learning.Add(WithoutEvents(history, days, shop.Events));
-            events.Add(history.Units, days, product.Prices.Category);
-            total.Add(product);
+            learning.Add(demand.Usual);
+            events.Add(demand.Adjusted.History.Units, demand.Adjusted.Days, demand.Usual.Kind.Category);
         }
 
         var backtestDays = new DemandPlanner(options.HorizonDays, options.BacktestOrigins).BacktestDays;
-        known = known with
+        return known with
         {
             Demand = learning.Fit(backtestDays, new OrderTerms(options, null, null).GetPolicy(origin)),
             Events = events.Fit(),
             Curves = curves,
         };
-        return await total.FitAsync(known, cancellation);
     }
 
-    /// <summary>
-    /// Returns the demand model, unless the product has an off-season. The model would take a short season for a
-    /// launch, and compare it with the shop's sales of that time.
-    /// </summary>
-    public DemandModel? FindDemandModel(ProductHistory product, AdjustedDemand usual) =>
-        usual.Days.Length < product.Series.Days.Length || usual.Season?.IsAssumed is true ? null : Demand;
+    /// <summary>Returns the forecast of the whole shop, including its bulk orders.</summary>
+    public ShopTotal GetTotal(ShopDays shop)
+    {
+        var total = shop.Bases.ShopIsRecent ? Shop.RecentTotal : Shop.Total;
+        return total with { Factors = Array.ConvertAll(total.Factors, factor => factor * BulkFactor) };
+    }
+
+    /// <summary>Returns a product's sales on the shop's days, with the effect of each day's price.</summary>
+    public DailyDemand GetDaily(ProductHistory product, ShopDays shop, DateOnly origin) =>
+        DailySales.From(product, AtListPrice(product, shop), shop, origin);
 
     /// <summary>Returns the response of a history to its prices, or null if it is unknown or already removed.</summary>
     public PriceResponse? FindResponse(ProductHistory product) =>
         product.IsMerged ? null : Prices.Find(product.Sales.ProductId, product.Prices.Category);
-
-    /// <summary>Returns the demand at today's list price, without events and the yearly season.</summary>
-    public AdjustedDemand Usual(ProductHistory product, ShopDays shop)
-    {
-        var adjusted = WithoutSeason(product, shop);
-        return adjusted with { History = WithoutEvents(adjusted.History, adjusted.Days, shop.Events) };
-    }
-
-    /// <summary>Returns the levels of a product's last year on the scale of its usual demand, if they count.</summary>
-    public LastYear? FindLastYear(ProductHistory product, ShopDays shop, AdjustedDemand usual) =>
-        Seasons?.Calendar is not { } calendar ? null : LastYear.Find(
-            SeasonalSales.From(calendar, product, AtListPrice(product, shop), shop),
-            SeasonalSales.GetTraffic(calendar, shop),
-            day => usual.FactorOn(calendar.First.AddDays(day)),
-            Demand?.Volatility is { IsLearnt: true } volatility ? volatility.Level : 0);
 
     /// <summary>
     /// Returns the demand that a product would have had at today's list price, with the actual offers.
@@ -151,31 +121,30 @@ internal sealed record SharedModels(PriceResponses Prices, DemandModel? Demand)
             : sold;
     }
 
-    /// <summary>
-    /// Replaces the event days of a history with the mean of the same weekday in the surrounding weeks.
-    /// </summary>
-    public static DemandHistory WithoutEvents(DemandHistory listed, DateOnly[] days, EventCalendar events) =>
-        listed with
-        {
-            Units = events.Without(listed.Units, days, listed.Kind.Category),
-            Orders = events.Without(listed.Orders, days, listed.Kind.Category),
-            Shop = events.Without(listed.Shop, days, null),
-        };
-
-    private AdjustedDemand WithoutSeason(ProductHistory product, ShopDays shop)
+    private async Task<SharedModels> LearnShopAsync(
+        IAsyncEnumerable<ProductHistory> products, ShopDays shop, DateOnly origin, CancellationToken cancellation)
     {
-        var (listed, source) = (AtListPrice(product, shop), product.SeasonSource ?? product);
-        if (Seasons is null)
+        if (shop.Lines.Count == 0)
         {
-            return new(listed, product.Series.Days);
+            return this;
         }
 
-        var sales = SeasonalSales.From(
-            Seasons.Calendar, source, product.SeasonSource is null ? listed : AtListPrice(source, shop), shop);
-        var adjusted = Seasons.Adjust(
-            listed, product.Series.Days, product.IsEstimate, Seasons.Find(sales, SeasonalSales.GetCategories(source)));
-        return Growth is { Expected: not 1 and var yearly }
-            ? adjusted.WithoutGrowth(yearly, Seasons.Calendar.Origin)
-            : adjusted;
+        var trainer = new ShopDemandTrainer(
+            shop.FirstDay, shop.GetLines(origin.DayNumber - shop.FirstDay.DayNumber + 1));
+        var (units, count, bulk) = (0.0, 0, new List<(int SetAside, long Usual)>());
+        await foreach (var (product, daily) in GroupDemand.MergeAsync(products, shop, Prices)
+            .Where(one => one.Series.Days[^1] <= origin)
+            .ConvertAllAsync(one => (one, GetDaily(one, shop, origin)), cancellation))
+        {
+            var (sales, isForecast) = (product.Sales, product is { IsGone: false, IsRetired: false });
+            trainer.Add(daily, ProductDemand.GetCategories(product), isForecast);
+            (units, count) = (units + sales.Units.Sum(), count + (isForecast ? 1 : 0));
+            bulk.AddRange(sales.UnitsSetAside > 0 ? [(sales.UnitsSetAside, sales.Units.Sum())] : []);
+        }
+
+        // A single huge order is no habit of the shop, so a product counts with little more than its usual sales.
+        var habit = bulk.Sum(one => Math.Min(one.SetAside, one.Usual + (MaxBulkShare * units)));
+        var model = await Pipeline.ConvertAsync([trainer], one => one.Fit(cancellation), cancellation);
+        return this with { Shop = model[0], BulkFactor = 1 + (habit / Math.Max(1, units)), Products = count };
     }
 }

@@ -8,7 +8,7 @@ namespace Ecom.Forecasting.Demand;
 /// <summary>Warns of a coming year that is far from the last, unless the shop's growth or chance explains it.</summary>
 internal static class YearComparison
 {
-    private const int Year = GrowthEstimator.YearDays;
+    private const int Year = 364;
     private const double MaxRatio = 1.5;
     private const double MinDeviations = 4;
 
@@ -18,7 +18,7 @@ internal static class YearComparison
     public static ProductForecast AddWarning(ProductForecast forecast, ProductHistory product, double growth)
     {
         var (sales, origin) = (product.Sales, forecast.Origin);
-        if (sales.Days is [] || sales.Days[0] > origin.AddDays(-SeasonCalendar.MinDays)
+        if (sales.Days is [] || sales.Days[0] > origin.AddDays(-SeasonEvidence.MinDays)
             || sales.LastDay < origin.AddDays(Year))
         {
             return forecast;

@@ -261,22 +261,22 @@ internal sealed class AccuracyStore(NpgsqlDataSource database, Outbox outbox, Sh
             cancellation);
 
     /// <summary>
-    /// Returns a fixed random sample of the products that sold in the year up to an origin or later, and its share of
-    /// them. A group counts as one product, up to an average of five variants.
+    /// Returns a fixed random sample of the products that have sold since a day, and its share of them. A group counts
+    /// as one product, up to an average of five variants.
     /// </summary>
     public Task<(string[] Products, double Share)> ReadSampleAsync(
-        DateOnly origin, int count, CancellationToken cancellation)
+        DateOnly since, int count, CancellationToken cancellation)
     {
         const string Sql = """
             select coalesce(array_agg(product_id) filter (where taken), '{}'), coalesce(avg(taken::int), 1)::float8
             from (select product_id,
                          dense_rank() over shuffled <= @count and rank() over shuffled <= 5 * @count as taken
-                  from (select distinct product_id from demand_lines where day >= @origin::date - 365) as sold
+                  from (select distinct product_id from demand_lines where day >= @since) as sold
                   left join products using (product_id)
                   window shuffled as (order by md5(coalesce(group_id, product_id)))) as drawn
             """;
 
-        return database.QuerySingleOrDefaultAsync<(string[], double)>(Sql, new { origin, count }, cancellation);
+        return database.QuerySingleOrDefaultAsync<(string[], double)>(Sql, new { since, count }, cancellation);
     }
 
     /// <summary>Saves an origin's forecasts with their sales. The first one replaces the previous backtest.</summary>

@@ -65,8 +65,8 @@ internal sealed class ShopBacktest(
 
     private async Task TestAsync(DateOnly origin, int knownDays, CancellationToken cancellation)
     {
-        var shop = await demand.ReadShopAsync(origin, cancellation) with { PlannedGrowth = null };
-        var sample = await store.ReadSampleAsync(origin, options.Value.BacktestProducts, cancellation);
+        var shop = await demand.ReadShopAsync(origin, cancellation) with { PlannedGrowth = null, Bases = new([]) };
+        var sample = await store.ReadSampleAsync(shop.FirstDay, options.Value.BacktestProducts, cancellation);
         var read = await demand.ReadPastAsync(sample.Products, origin, shop, cancellation);
         ProductHistory[] products =
             [.. read.Where(one => one.Series.Days.Length > 0).Select(one => WithoutHindsight(one, origin))];
@@ -74,7 +74,7 @@ internal sealed class ShopBacktest(
             products.ToAsyncEnumerable, shop, origin, single.Options, cancellation);
         var then = new DateTimeOffset(origin.AddDays(1), TimeOnly.MinValue, TimeSpan.Zero);
         var forecasts = await Pipeline.ConvertAsync(
-            AssortmentForecaster.Divide(products).ToArray(),
+            AssortmentForecaster.Divide(products.Where(one => !one.IsGone)).ToArray(),
             group => forecaster.Forecast(group, shop, known, origin, then),
             cancellation);
         var records = forecasts.SelectMany(group => group)

@@ -80,7 +80,7 @@ internal sealed class DemandTotalReader(
             _ => ("'shop'", "1"),
         };
         var isWholeShop = by != "category" && category is null;
-        var factor = isWholeShop ? await estimates.ReadWholeShopFactorAsync(cancellation) : 1;
+        var factor = isWholeShop ? (await estimates.ReadTotalAsync(cancellation)).GetFactor(0) : 1;
         var sql = $"""
             with parts as (
                 select product_id, category, {(by == "day" ? "origin + number::int" : "null::date")} as day,

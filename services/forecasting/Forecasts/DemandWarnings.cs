@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Demand;
 
 namespace Ecom.Forecasting.Forecasts;
 
@@ -25,7 +25,7 @@ internal static class DemandWarnings
 
     private static string Describe(DemandChange change, string subject)
     {
-        var first = change.FirstDay?.ToString("d MMMM yyyy", CultureInfo.InvariantCulture);
+        var first = change.FirstDay.ToString("d MMMM yyyy", CultureInfo.InvariantCulture);
         var outcome = change.IsFollowed
             ? "The forecast follows the new level."
             : "The forecast does not fully follow this yet, so check the next order.";

@@ -1,42 +1,46 @@
 using System.Text.Json;
+using Ecom.Algorithms.Demand;
 using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Seasons;
 
 namespace Ecom.Forecasting.Forecasts;
 
 /// <summary>Creates the API records of a forecast.</summary>
 internal static class ForecastResponses
 {
-    private const double DormantIndex = 0.05;
+    private const double DormantIndex = 0.2;
 
-    /// <param name="season">The season, or null for none.</param>
-    /// <param name="id">The product or group that it was estimated for.</param>
+    // A season whose months are nearer to their mean is not worth showing.
+    private const double MinSwing = 0.03;
+
+    /// <summary>Returns the part of the season that is trusted, or null if there is none.</summary>
+    /// <param name="estimate">The estimate.</param>
+    /// <param name="trust">How far each cause counts.</param>
+    /// <param name="id">The product or group that the season was estimated for.</param>
     /// <param name="isGroup">Whether that is a group.</param>
     /// <param name="origin">The last complete day.</param>
-    public static ForecastSeason? ToSeason(YearlySeason? season, string id, bool isGroup, DateOnly origin)
+    public static ForecastSeason? ToSeason(
+        DemandEstimate estimate, Trust trust, string id, bool isGroup, DateOnly origin)
     {
-        if (season is null)
+        DateOnly[] year = [.. Enumerable.Range(1, 365).Select(origin.AddDays)];
+        double[] GetMonths() =>
+        [
+            .. year.GroupBy(day => day.Month, day => estimate.GetIndex(day, trust)).OrderBy(month => month.Key)
+                .Select(month => Math.Round(month.Average(), 2)),
+        ];
+        if ((estimate.Season.SeenOnce ?? estimate.Season.Repeated) is not { } season
+            || GetMonths() is var months && months.All(month => Math.Abs(month - 1) < MinSwing))
         {
             return null;
         }
 
-        DateOnly[] year = [.. Enumerable.Range(1, 365).Select(origin.AddDays)];
-        var months = year.GroupBy(day => day.Month, season.On).OrderBy(month => month.Key);
         var (source, sourceId) = season.Pool switch
         {
             null => (isGroup ? "group" : "product", id),
-            SeasonModel.Shop => ("shop", (string?)null),
-            SeasonModel.Similar => ("similar", null),
+            "" => ("shop", (string?)null),
             var category => ("category", category),
         };
-        return new(
-            source,
-            sourceId,
-            season.HistoryDays,
-            [.. months.Select(month => Math.Round(month.Average(), 2))],
-            season.MovingDates,
-            year.Take(7).Average(season.On) < DormantIndex,
-            season.IsAssumed);
+        var isDormant = year.Take(7).Average(season.On) < DormantIndex;
+        return new(source, sourceId, season.HistoryDays, months, [.. season.MovingDates], isDormant, season.IsAssumed);
     }
 
     public static MethodBacktest Untested(string method) => new()
@@ -85,6 +89,7 @@ internal static class ForecastResponses
             Warning = GetWarning(forecast, daysOfUnknownEffect),
             HistoryDays = forecast.HistoryDays,
             Season = forecast.Season,
+            Explanation = forecast.Explanation,
             Next28Days = forecast.Next28Days,
             Next28DaysIntervals = forecast is
             {
@@ -117,11 +122,11 @@ internal static class ForecastResponses
             : "The effect of the planned promotion or price is unknown: prices changed too rarely to tell. Units are "
                 + "forecast as at today's list price. Send past promotions, or correct these days by hand.";
         var otherMethod = forecast.FixedMethod is null || forecast.FixedMethod == forecast.Method ? null
-            : $"The fixed method {forecast.FixedMethod} is not learnt for this product at present, so back-tests "
-                + $"chose {forecast.Method}.";
+            : $"The fixed method {forecast.FixedMethod} is not learnt for this product at present, so the forecast "
+                + "uses the default.";
         var assumedSeason = forecast.Season is not { IsAssumed: true } ? null
-            : "The product has sold in one period only, and is expected to sell again a year later. If it is "
-                + "discontinued, deactivate it in the catalogue.";
+            : "The product has sold in one period only, so only a part of that is expected again a year later. "
+                + "If you will sell it again, plan its launch. If not, deactivate it in the catalogue.";
         string?[] warnings = [forecast.ChangeWarning, unknownEffect, otherMethod, assumedSeason];
         return string.Join(' ', warnings.OfType<string>()) is { Length: > 0 } text ? text : null;
     }

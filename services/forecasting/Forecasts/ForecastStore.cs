@@ -28,6 +28,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
     {
         SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyList<MethodBacktest>>());
         SqlMapper.AddTypeHandler(new JsonColumnReader<ForecastSeason>());
+        SqlMapper.AddTypeHandler(new JsonColumnReader<ForecastExplanation>());
     }
 
     /// <summary>Saves a batch, advances the run's cursor and publishes the demand in one transaction.</summary>
@@ -114,7 +115,8 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
     public async Task<ProductForecast?> FindAsync(string productId, CancellationToken cancellation)
     {
         const string Sql = $"""
-            select forecasts.*, name, category, group_share, launch_weight, season, change_warning from forecasts
+            select forecasts.*, name, category, group_share, launch_weight, season, change_warning, explanation
+            from forecasts
             left join outlooks using (product_id, forecasted_at)
             left join products using (product_id)
             where product_id = @productId and {StockStore.OnSale}

@@ -40,15 +40,16 @@ internal static class ForecastWriter
     private const string SaveOutlook = """
         insert into outlooks (
             product_id, forecasted_at, daily_units, dispersion, level_variance, drift_variance, economic_days,
-            group_share, launch_weight, season, change_kinds, change_warning, tails)
+            group_share, launch_weight, season, change_kinds, change_warning, tails, explanation)
         values (@ProductId, @ForecastedAt, @Units, @Dispersion, @LevelVariance, @DriftVariance, @EconomicDays,
-            @GroupShare, @LaunchWeight, @Season::jsonb, @ChangeKinds, @ChangeWarning, @Tails)
+            @GroupShare, @LaunchWeight, @Season::jsonb, @ChangeKinds, @ChangeWarning, @Tails, @Explanation::jsonb)
         on conflict (product_id) do update
         set forecasted_at = excluded.forecasted_at, daily_units = excluded.daily_units,
             dispersion = excluded.dispersion, level_variance = excluded.level_variance,
             drift_variance = excluded.drift_variance, economic_days = excluded.economic_days,
             change_kinds = excluded.change_kinds, change_warning = excluded.change_warning, tails = excluded.tails,
-            group_share = excluded.group_share, launch_weight = excluded.launch_weight, season = excluded.season
+            group_share = excluded.group_share, launch_weight = excluded.launch_weight, season = excluded.season,
+            explanation = excluded.explanation
         """;
 
     /// <summary>Saves forecasts in the connection's open transaction.</summary>
@@ -75,6 +76,7 @@ internal static class ForecastWriter
             forecast.GroupShare,
             forecast.LaunchWeight,
             forecast.Season,
+            forecast.Explanation,
         });
         await connection.ExecuteAsync(Save, trimmed.ToArray(), cancellation);
         await connection.ExecuteAsync(SaveOutlook, outlooks.ToArray(), cancellation);

@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Demand;
 
 namespace Ecom.Forecasting.Forecasts;
 
@@ -13,7 +14,7 @@ internal sealed record ProductForecast
     /// <summary>The units sold on the day after the origin, or null if they did not change the forecast.</summary>
     public int? UnitsToday { get; init; }
 
-    /// <summary>The method used: the fixed one, or else the winner of the back-test.</summary>
+    /// <summary>The method used: the fixed one, or else the default.</summary>
     public required string Method { get; init; }
 
     /// <summary>The method that a planner has pinned, or null.</summary>
@@ -40,6 +41,12 @@ internal sealed record ProductForecast
 
     /// <summary>The yearly season, or null if there is none.</summary>
     public ForecastSeason? Season { get; init; }
+
+    /// <summary>The recent rate and what moves it. It is null in lists.</summary>
+    public ForecastExplanation? Explanation { get; init; }
+
+    /// <summary>The same while the forecast is being made. It is not stored.</summary>
+    public Explanation Steps { get; init; } = Demand.Explanation.None;
 
     public required IReadOnlyList<MethodBacktest> Backtests { get; init; }
 

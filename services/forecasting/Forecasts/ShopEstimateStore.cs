@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Algorithms.Seasons;
+using Ecom.Algorithms.Demand;
 using Ecom.Forecasting.Sales;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -11,17 +11,17 @@ namespace Ecom.Forecasting.Forecasts;
 internal sealed class ShopEstimateStore(NpgsqlDataSource database)
 {
     public Task SaveAsync(
-        MeasuredGrowth? growth, ServiceCalibration? service, double wholeShopFactor, CancellationToken cancellation)
+        MeasuredGrowth? growth, ServiceCalibration? service, ShopTotal total, CancellationToken cancellation)
     {
         const string Sql = """
-            insert into shop_estimates (growth, service, whole_shop_factor)
-            values (@growthJson::jsonb, @serviceJson::jsonb, @wholeShopFactor)
+            insert into shop_estimates (growth, service, whole_shop_factors)
+            values (@growthJson::jsonb, @serviceJson::jsonb, @Factors)
             on conflict (single) do update
-            set growth = excluded.growth, service = excluded.service, whole_shop_factor = excluded.whole_shop_factor
+            set growth = excluded.growth, service = excluded.service, whole_shop_factors = excluded.whole_shop_factors
             """;
 
         var (growthJson, serviceJson) = (JsonSerializer.Serialize(growth), JsonSerializer.Serialize(service));
-        return database.ExecuteAsync(Sql, new { growthJson, serviceJson, wholeShopFactor }, cancellation);
+        return database.ExecuteAsync(Sql, new { growthJson, serviceJson, total.Factors }, cancellation);
     }
 
     public Task SaveDiscountShareAsync(double share, CancellationToken cancellation) => database.ExecuteAsync(
@@ -36,10 +36,11 @@ internal sealed class ShopEstimateStore(NpgsqlDataSource database)
     public Task<double> ReadPaidShareAsync(CancellationToken cancellation) =>
         database.ExecuteScalarAsync<double>($"select {DiscountQuery.PaidShare}", null, cancellation);
 
-    /// <summary>Returns the factor that adds new products and bulk orders to the sum of the forecasts.</summary>
-    public async Task<double> ReadWholeShopFactorAsync(CancellationToken cancellation) =>
-        await database.ExecuteScalarAsync<double?>("select whole_shop_factor from shop_estimates", null, cancellation)
-            ?? 1;
+    /// <summary>Returns the factors that add new products and bulk orders to the sum of the forecasts.</summary>
+    public async Task<ShopTotal> ReadTotalAsync(CancellationToken cancellation) => new(
+        await database.ExecuteScalarAsync<double[]>("select whole_shop_factors from shop_estimates", null, cancellation)
+            ?? [],
+        Growth: null);
 
     public Task<MeasuredGrowth?> FindGrowthAsync(CancellationToken cancellation) =>
         FindAsync<MeasuredGrowth>("select growth from shop_estimates", cancellation);
@@ -50,3 +51,9 @@ internal sealed class ShopEstimateStore(NpgsqlDataSource database)
     private async Task<T?> FindAsync<T>(string sql, CancellationToken cancellation) =>
         JsonSerializer.Deserialize<T>(await database.ExecuteScalarAsync<string>(sql, null, cancellation) ?? "null");
 }
+
+/// <summary>A shop's yearly growth. A factor of 1.2 means 20% more.</summary>
+/// <param name="Observed">The factor between the last half year and the same months a year before, or null.</param>
+/// <param name="Expected">The factor from the last year to the forecast of the coming one.</param>
+/// <param name="Products">The number of products and groups in that forecast.</param>
+internal sealed record MeasuredGrowth(double? Observed, double Expected, int Products);

@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Demand;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
@@ -17,9 +18,6 @@ internal sealed record ProductHistory(
     ProductSupply? Supply,
     IEnumerable<Correction> Corrections)
 {
-    // The wait for the first order is estimated with this many more days, so that a few orders make no rate.
-    private const double PriorDays = 28;
-
     /// <summary>The method that a planner has pinned, or null.</summary>
     public string? Method { get; init; }
 
@@ -47,6 +45,9 @@ internal sealed record ProductHistory(
     /// <summary>Whether it is off sale, so that it is learnt from but not forecast.</summary>
     public bool IsRetired { get; init; }
 
+    /// <summary>Whether it has not sold for so long that it only adds to the shop's past.</summary>
+    public bool IsGone { get; init; }
+
     /// <summary>Whether these are the sales of a group whose orders named no variant.</summary>
     public bool IsUnassigned { get; init; }
 
@@ -55,6 +56,9 @@ internal sealed record ProductHistory(
 
     /// <summary>Its launch or that of its group, or null.</summary>
     public LaunchPlan? Launch { get; init; }
+
+    /// <summary>Whether a launch takes its demand from this product.</summary>
+    public bool IsModel { get; init; }
 
     /// <summary>The product whose yearly season it inherits, or null.</summary>
     public ProductHistory? SeasonSource { get; init; }
@@ -80,11 +84,9 @@ internal sealed record ProductHistory(
         }
 
         var wait = first.DayNumber - OnSaleFrom?.DayNumber
-            ?? (Series.Days.Length + PriorDays) / Math.Max(0, Sales.Orders.Sum() - 1);
-        var days = (int)Math.Min(wait, Math.Min(ExponentialDecay.Days, first.DayNumber - shop.FirstDay.DayNumber));
-        return days > 0
-            ? this with { Series = Series.Prepend(days, shop.Lines), SeasonSource = SeasonSource ?? this }
-            : this;
+            ?? DailyDemand.EstimateWait(Series.Units.Count(units => units <= 0), Sales.Orders.Sum());
+        var days = Math.Min(wait, Math.Min(ExponentialDecay.Days, first.DayNumber - shop.FirstDay.DayNumber));
+        return days > 0 ? this with { Series = Series.Prepend(days, shop.Lines) } : this;
     }
 
     /// <summary>Returns whether a value of the series was filled in for a stock-out.</summary>

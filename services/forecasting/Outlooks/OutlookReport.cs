@@ -56,9 +56,11 @@ internal sealed class OutlookReport(
     {
         var (scope, ids, products, origin, _) = selection;
         var year = new DayRange(origin.AddDays(1), origin.AddDays(DayRange.YearDays));
+        var whole = ids is null ? await estimates.ReadTotalAsync(cancellation) : null;
         var periods = days.Split(by).Select(period => (Days: period, LastYear: period.GetLastYear(by)))
             .Append((Days: year, LastYear: year.GetLastYear(DayRange.Week)))
-            .Select(one => (one.Days, one.LastYear, Demand: new PeriodDemand(one.Days.Within(selection.Forecast))))
+            .Select(one =>
+                (one.Days, one.LastYear, Demand: new PeriodDemand(one.Days.Within(selection.Forecast), whole)))
             .ToArray();
         var prices = products.ToDictionary(product => product.ProductId, product => (product.Price, product.TaxFactor));
         await foreach (var outlook in outlooks.StreamAsync(prices.Keys, cancellation))
@@ -70,11 +72,11 @@ internal sealed class OutlookReport(
         var past = await scopes.ReadSalesAsync(
             ids, new DayRange(periods.Min(period => period.LastYear.First), origin), cancellation);
         var correlation = await scopes.FindCorrelationAsync(scope.Category is not null, cancellation);
-        var factor = ids is null ? await estimates.ReadWholeShopFactorAsync(cancellation) : 1;
         var paid = await estimates.ReadPaidShareAsync(cancellation);
         var rows = Array.ConvertAll(periods, period =>
         {
             var (sold, before) = (past.Sum(period.Days), past.SumWhole(period.LastYear));
+            var factor = period.Demand.Factor;
             var total = period.Demand.GetTotal(scope.Group is not null, correlation)?.Times(factor);
             return new OutlookPeriod(
                 period.Days.First,
@@ -96,7 +98,7 @@ internal sealed class OutlookReport(
         return new OutlookResponse(
             origin, products.Count, products.Count(product => product.Price is null), rows[^1], rows[..^1])
         {
-            OtherShare = 1 - (1 / factor),
+            OtherShare = 1 - (1 / periods[^1].Demand.Factor),
             DiscountShare = 1 - paid,
         };
     }

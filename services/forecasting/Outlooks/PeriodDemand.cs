@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Demand;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Numerics;
 using Ecom.Forecasting.Forecasts;
@@ -5,7 +6,9 @@ using Ecom.Forecasting.Forecasts;
 namespace Ecom.Forecasting.Outlooks;
 
 /// <summary>Adds up the expected demand of products on some days.</summary>
-internal sealed class PeriodDemand(DayRange days)
+/// <param name="days">The days.</param>
+/// <param name="whole">The forecast of the whole shop, if the products are all that it has.</param>
+internal sealed class PeriodDemand(DayRange days, ShopTotal? whole = null)
 {
     private (DemandOutlook Outlook, int First)? _last;
     private int _products;
@@ -15,8 +18,12 @@ internal sealed class PeriodDemand(DayRange days)
     private double _levelDeviations;
     private double? _revenue;
     private double _net;
+    private double _wholeUnits;
 
     public double Units { get; private set; }
+
+    /// <summary>The factor from the sum of the products to the whole shop, or 1 for a part of it.</summary>
+    public double Factor => Units > 0 ? _wholeUnits / Units : 1;
 
     /// <summary>The revenue of the products with a price, or null if there are none.</summary>
     public long? Revenue => _revenue is { } known ? (long)Math.Round(known) : null;
@@ -32,15 +39,17 @@ internal sealed class PeriodDemand(DayRange days)
             return;
         }
 
-        var (units, paid) = (0.0, 0.0);
+        var (units, paid, wholeUnits) = (0.0, 0.0, 0.0);
         for (var day = first; day < end; day++)
         {
             units += demand.Units[day];
+            wholeUnits += demand.Units[day] * (whole?.GetFactor(day) ?? 1);
             paid += demand.Units[day] * product.PriceRatios[day];
         }
 
         var variance = demand.GetVariance(units, first, end - first);
         (_last, _products, Units) = ((demand, first), _products + 1, Units + units);
+        _wholeUnits += wholeUnits;
         _deviations += Math.Sqrt(variance);
         _variances += variance;
         _chance += demand.Dispersion * units;

@@ -54,8 +54,11 @@ internal sealed partial class ForecastPass(
             products += await SaveAsync(run.RunId, origin, groups, cancellation);
         }
 
-        await estimates.SaveAsync(
-            learnt.Known.Growth, learnt.Known.Demand?.Service, learnt.Known.WholeShopFactor, cancellation);
+        var (known, total) = (learnt.Known, learnt.Known.GetTotal(learnt.Shop));
+        var growth = total.Growth is { } expected
+            ? new MeasuredGrowth(known.Shop.Trend?.YearlyGrowth, expected, known.Products)
+            : null;
+        await estimates.SaveAsync(growth, known.Demand?.Service, total, cancellation);
         await forecasts.FinishRunAsync(run.RunId, origin, cancellation);
         await accuracy.CompareAsync(origin, cancellation);
         if (await accuracy.FindDropAsync(run.RunId, origin, cancellation) is { } drop)

@@ -308,4 +308,7 @@ internal sealed record SalesWindow(DateOnly From, DateOnly SoldSince, DateOnly O
 {
     /// <summary>Whether to ignore the stock-outs and withdrawals after the origin, as a back-test must.</summary>
     public bool IsPast { get; init; }
+
+    /// <summary>Whether only complete days are read, and with them the products that are gone.</summary>
+    public bool IsForLearning => To == Origin;
 }

@@ -8,27 +8,28 @@ internal sealed class ActiveProducts(ShopDays shop, DateOnly origin, int activeD
 {
     private const int MaxDormantDays = 400;
 
-    private readonly SeasonCalendar? _calendar = SeasonalSales.CreateCalendar(shop, origin);
+    private readonly int _days = origin.DayNumber - shop.FirstDay.DayNumber + 1;
 
     /// <summary>A product that has sold nothing since this day is never active.</summary>
-    public DateOnly SoldSince => origin.AddDays(-Math.Max(activeDays, _calendar is null ? 0 : MaxDormantDays));
+    public DateOnly SoldSince =>
+        origin.AddDays(-Math.Max(activeDays, _days < SeasonEvidence.MinDays ? 0 : MaxDormantDays));
 
     /// <summary>Returns whether a single product, or the variants of a group together, are active.</summary>
     public bool Contains(IReadOnlyList<ProductHistory> members)
     {
         var lastSale = members.Max(one => one.Sales.Days.LastOrDefault());
         return members[0].Launch is not null || lastSale >= origin.AddDays(-activeDays)
-            || (lastSale >= SoldSince && OffSeasons.IsDormant(AddUp(members, _calendar!)));
+            || (lastSale >= SoldSince && OffSeasons.IsDormant(AddUp(members)));
     }
 
-    private static Tally[] AddUp(IReadOnlyList<ProductHistory> members, SeasonCalendar calendar)
+    private Tally[] AddUp(IReadOnlyList<ProductHistory> members)
     {
         var offered = members.SelectMany(one => one.Series.Days).ToHashSet();
         var sold = members.SelectMany(one => one.Sales.Days.Zip(one.Sales.Units))
             .ToLookup(sale => sale.First, sale => sale.Second);
         return
         [
-            .. Enumerable.Range(0, calendar.PastDays).Select(calendar.First.AddDays)
+            .. Enumerable.Range(0, _days).Select(shop.FirstDay.AddDays)
                 .Select(day => new Tally(sold[day].Sum(), offered.Contains(day) ? 1 : 0)),
         ];
     }

@@ -189,6 +189,8 @@ internal sealed class GroupDemand
             Group = lead.Group,
             FirstDay = start ?? earliest!.OnSaleFrom,
             IsMerged = true,
+            IsGone = lead.IsGone,
+            IsModel = lead.IsModel,
             IsRetired = Variants.All(variant => variant.Product.IsRetired),
             Today = today is [] ? null : new SalesSoFar(today.Sum(one => one.Units), today.Sum(one => one.Orders)),
         };

@@ -15,9 +15,6 @@ public sealed record DemandHistory(double[] Units, double[] Orders, double[] Sho
     /// <summary>The demand multipliers that were divided out of the same days; empty if there were none.</summary>
     public double[] Factors { get; init; } = [];
 
-    /// <summary>Whether any yearly season has been removed, so that old sales are comparable with new ones.</summary>
-    public bool IsSeasonallyAdjusted { get; init; }
-
     /// <summary>Returns the multiplier that was divided out of a day.</summary>
     public double FactorOn(int day) => Factors.Length == 0 ? 1 : Factors[day];
 
@@ -34,15 +31,12 @@ public sealed record DemandHistory(double[] Units, double[] Orders, double[] Sho
         };
     }
 
-    internal DateOnly? GetDate(int day) => Offers.Length == 0 ? null : Offers[day].Day;
-
     internal DemandHistory TakeLast(int days)
     {
         T[] Last<T>(T[] values) => values.Length > days ? values[^days..] : values;
         return new(Last(Units), Last(Orders), Last(Shop))
         {
             Kind = Kind,
-            IsSeasonallyAdjusted = IsSeasonallyAdjusted,
             Offers = Last(Offers),
             Factors = Last(Factors),
         };
@@ -56,11 +50,19 @@ public sealed record DemandHistory(double[] Units, double[] Orders, double[] Sho
         return new(units, StockedDays.Filter(Orders, missing).Units, StockedDays.Filter(Shop, missing).Units)
         {
             Kind = Kind,
-            IsSeasonallyAdjusted = IsSeasonallyAdjusted,
             Offers = Kept(Offers),
             Factors = Kept(Factors),
         };
     }
+}
+
+/// <summary>The attributes used to find similar products.</summary>
+/// <param name="Category">Its category; null if unknown.</param>
+/// <param name="Price">Its list price, in the unit of all others; null if unknown.</param>
+public sealed record ProductKind(string? Category, double? Price)
+{
+    /// <summary>Nothing is known of the product.</summary>
+    public static ProductKind Unknown { get; } = new(null, null);
 }
 
 /// <summary>How a product was offered on one day.</summary>

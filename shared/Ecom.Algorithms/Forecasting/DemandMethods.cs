@@ -28,11 +28,10 @@ public sealed class DemandMethods(int horizon, int backtestDays)
         new IntermittentDemand(IntermittentMethod.Imapa),
     ];
 
-    /// <summary>The names of all methods that can be pinned. The first three are trained on all products.</summary>
+    /// <summary>The names of all methods that can be pinned. The first two are trained on all products.</summary>
     public static IReadOnlyList<string> Names { get; } =
     [
-        "boosted-mean", "shop-share", "new-product", .. _fast.Select(method => method.Name), "ets", "arima", "mstl",
-        "combined",
+        "boosted-mean", "shop-share", .. _fast.Select(method => method.Name), "ets", "arima", "mstl", "combined",
     ];
 
     /// <summary>Returns a method by name; null if it is unknown or is trained on all products.</summary>

@@ -5,8 +5,11 @@ namespace Ecom.Algorithms.Forecasting;
 /// <param name="Outlook">The expected demand of all days, with the uncertainty of totals.</param>
 public sealed record DemandPlan(SelectedForecast Selected, DemandOutlook Outlook)
 {
-    /// <summary>The recent changes in the product's sales that a planner should know about.</summary>
-    public IReadOnlyList<DemandChange> Changes { get; init; } = [];
+    /// <summary>The expected units of all days before their factors.</summary>
+    public required double[] Usual { get; init; }
+
+    /// <summary>The share of each of the first seven days in a week, with a mean of 1.</summary>
+    public required double[] Weekdays { get; init; }
 
     /// <summary>Whether sales on the current, incomplete day raised the forecast.</summary>
     public bool IsRaised { get; init; }

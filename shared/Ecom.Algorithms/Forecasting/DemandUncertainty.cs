@@ -7,13 +7,17 @@ namespace Ecom.Algorithms.Forecasting;
 /// <param name="days">The number of its days that are known.</param>
 internal sealed class DemandUncertainty(DemandHistory product, int days)
 {
+    /// <summary>The levels of forecasts are about as precise as a mean of this many days.</summary>
+    public const int LevelDays = 84;
+
     private const int Week = 7;
     private const int NewDays = 56;
     private const int DispersionDays = 182;
 
-    // The methods' levels are about as precise as a mean of this many days.
-    private const int LevelDays = 84;
     private const double MaxSamplingVariance = 4;
+
+    // Beyond this many orders in four weeks, a level is ever steadier (Taylor's law).
+    private const double BestSellerOrders = 50;
 
     // A back-test holds only three separate months, and one unexplained peak can dominate it.
     private const double OwnWeight = 0.25;
@@ -35,17 +39,21 @@ internal sealed class DemandUncertainty(DemandHistory product, int days)
         }
 
         // Sales that are steadier than chance, such as standing orders, also change less. New products change more.
-        var scale = Math.Min(1, Dispersion);
+        var scale = Math.Min(1, Dispersion) * GetSizeFactor(level);
         var sampling = Math.Min(MaxSamplingVariance, Dispersion / Math.Max(1, level * exposure));
         var change = scale * volatility.Level * (1 + (3 * Math.Max(0, 1 - ((double)days / NewDays))));
         return new([], Dispersion, sampling + change, scale * volatility.Drift) { Tails = volatility.Tails };
     }
 
+    /// <summary>Returns the share of the shop's volatility that a level has. Best sellers change less.</summary>
+    public double GetSizeFactor(double level) =>
+        1 / Math.Sqrt(1 + (4 * Week * level / Math.Max(1, Dispersion) / BestSellerOrders));
+
     /// <summary>Returns an outlook that also reflects the back-test, or a shift that outdates it.</summary>
-    public DemandOutlook Estimate(double level, DemandVolatility volatility, BacktestResult backtest, LevelShift? shift)
+    public DemandOutlook Estimate(double level, DemandVolatility volatility, BacktestResult backtest, Doubt? shift)
     {
         var outlook = Estimate(level, volatility, shift?.Days ?? LevelDays);
-        var own = shift?.GetDoubt(level) ?? GetExcess(outlook, backtest);
+        var own = shift?.Variance ?? GetExcess(outlook, backtest);
         return outlook with { LevelVariance = outlook.LevelVariance + own };
     }
 
@@ -98,3 +106,8 @@ internal sealed class DemandUncertainty(DemandHistory product, int days)
         return units;
     }
 }
+
+/// <summary>The uncertainty that a recent shift of the level brings.</summary>
+/// <param name="Days">The days since the shift.</param>
+/// <param name="Variance">The squared relative error that it adds.</param>
+public readonly record struct Doubt(int Days, double Variance);

@@ -30,22 +30,18 @@ public sealed record DemandVolatility(double Level, double Drift)
     /// <summary>The values for a shop with too few products or too short a history.</summary>
     public static DemandVolatility Default { get; } = new(0.01, 0.0004);
 
-    /// <summary>Whether the values come from the shop's own sales.</summary>
-    public bool IsLearnt { get; private init; }
-
     /// <summary>How much further the rare outcomes lie than these variances suggest.</summary>
     public DemandTails Tails { get; init; } = DemandTails.Normal;
 
     /// <summary>Learns the volatility from back-tests of a sample of products.</summary>
     /// <param name="products">The histories without the effects of prices, events and the season.</param>
-    /// <param name="getMethod">Returns a product's method.</param>
-    public static DemandVolatility Learn(
-        IReadOnlyList<DemandHistory> products, Func<DemandHistory, IForecaster> getMethod)
+    /// <param name="method">The method that forecasts them.</param>
+    public static DemandVolatility Learn(IReadOnlyList<DemandHistory> products, IForecaster method)
     {
         ArgumentNullException.ThrowIfNull(products);
         var every = (products.Count + MaxProducts - 1) / MaxProducts;
         var cases = products.Where((_, at) => at % every == 0)
-            .SelectMany(product => GetCases(product, getMethod(product))).ToLookup(one => one.Distance);
+            .SelectMany(product => GetCases(product, method)).ToLookup(one => one.Distance);
         if (GetMedian(cases[0]) is not { } near)
         {
             return Default;
@@ -56,7 +52,7 @@ public sealed record DemandVolatility(double Level, double Drift)
             near / MaxDoubling,
             near / MinDoubling);
         var volatility = new DemandVolatility(near - (drift * Month / 3), drift);
-        return volatility with { IsLearnt = true, Tails = LearnTails(cases[0], volatility) };
+        return volatility with { Tails = LearnTails(cases[0], volatility) };
     }
 
     private static DemandTails LearnTails(IEnumerable<Case> cases, DemandVolatility volatility)
@@ -108,7 +104,8 @@ public sealed record DemandVolatility(double Level, double Drift)
     private readonly record struct Case(
         int Origin, int Distance, DemandUncertainty Uncertainty, double Level, double Expected, double Sold)
     {
-        public double Variance => Uncertainty.Estimate(Level, new(0, 0)).GetMissingVariance(Expected, Sold);
+        public double Variance => Uncertainty.Estimate(Level, new(0, 0)).GetMissingVariance(Expected, Sold)
+            / Uncertainty.GetSizeFactor(Level);
 
         public double Locate(DemandVolatility volatility) =>
             Uncertainty.Estimate(Level, volatility).Locate(Expected, Sold, Distance, Month);

@@ -14,6 +14,9 @@ namespace Ecom.Algorithms.Forecasting;
 /// <param name="memory">The decay used for the share.</param>
 public sealed class ShopShare(DemandHistory product, ExponentialDecay memory) : IForecaster
 {
+    /// <summary>The name of the method.</summary>
+    public const string Method = "shop-share";
+
     // A day's units per order are capped at this multiple of the usual size.
     private const double MaxSizeRatio = 3;
 
@@ -26,7 +29,7 @@ public sealed class ShopShare(DemandHistory product, ExponentialDecay memory) : 
     private static readonly ExponentialDecay _sizeDecay = new(halfLife: 56);
 
     /// <inheritdoc/>
-    public string Name => "shop-share";
+    public string Name => Method;
 
     /// <inheritdoc/>
     public double[] Forecast(ReadOnlySpan<double> history, int horizon) =>

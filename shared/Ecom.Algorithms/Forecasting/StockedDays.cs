@@ -16,6 +16,11 @@ public static class StockedDays
     public static (double[] Units, int[] Days) Filter(ReadOnlySpan<double> units, ReadOnlySpan<bool> outOfStock)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(outOfStock.Length, units.Length);
+        if (!outOfStock.Contains(true))
+        {
+            return (units.ToArray(), [.. Enumerable.Range(0, units.Length)]);
+        }
+
         var (series, days) = (new List<double>(units.Length), new List<int>(units.Length));
         for (var day = 0; day < units.Length; day++)
         {

@@ -19,24 +19,24 @@ public static class ServiceReplay
     private static readonly double[] _factors = [1, 1.2, 1.4, 1.7, MaxFactor, 2.5];
 
     /// <param name="products">The histories without the effects of prices, events and the season.</param>
-    /// <param name="getMethod">Returns a product's method.</param>
+    /// <param name="method">The method that forecasts them.</param>
     /// <param name="volatility">How much levels change in the shop.</param>
     /// <param name="policy">The terms of all products.</param>
     /// <returns>Null if the replay has too few deliveries.</returns>
     public static ServiceCalibration? Calibrate(
         IReadOnlyList<DemandHistory> products,
-        Func<DemandHistory, IForecaster> getMethod,
+        IForecaster method,
         DemandVolatility volatility,
         StockPolicyOptions policy)
     {
         ArgumentNullException.ThrowIfNull(products);
-        ArgumentNullException.ThrowIfNull(getMethod);
+        ArgumentNullException.ThrowIfNull(method);
         ArgumentNullException.ThrowIfNull(policy);
         var every = (products.Count + MaxProducts - 1) / MaxProducts;
         var trials = Array.ConvertAll(_factors, factor => new Trial(factor, policy));
         foreach (var product in products.Where((_, at) => at % every == 0))
         {
-            DemandOutlook[] weeks = [.. Forecast(product, getMethod(product), volatility, policy)];
+            DemandOutlook[] weeks = [.. Forecast(product, method, volatility, policy)];
 
             // More safety stock for the others would not make up for a slow seller that is at its limit.
             if (!weeks.Any(week => StockTargets.Compute(week, policy).IsLimited))

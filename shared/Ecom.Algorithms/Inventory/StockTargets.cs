@@ -11,14 +11,14 @@ namespace Ecom.Algorithms.Inventory;
 public static class StockTargets
 {
     // The least certain levels are those of fading products, where more stock rarely saves a sale.
-    private const double MaxLevelVariance = 1.0 / 3;
+    private const double MaxLevelVariance = 0.2;
 
     // The level's variance is that of four weeks. This part of it comes from good and bad weeks, which even out less in
     // a shorter period.
     private const double MaxWeeklyVariance = 0.015;
 
     // The limit of the undershoot, as a multiple of the expected demand.
-    private const double MaxUndershoot = 2;
+    private const double MaxUndershoot = 1;
 
     /// <summary>Returns the levels for an order that is placed on a day of the outlook.</summary>
     /// <param name="outlook">The expected demand.</param>

@@ -9,95 +9,119 @@ public readonly record struct Tally(double Units, double Exposure)
 
     internal double Rate => IsObserved ? Units / Exposure : 0;
 
-    /// <summary>The Poisson log-likelihood at the period's own rate, up to a constant.</summary>
-    internal double Score => Units > 1e-9 && IsObserved ? Units * Math.Log(Units / Exposure) : 0;
+    /// <summary>The squared standard deviations by which the units differ from as many as the exposure.</summary>
+    internal double Deviation => 4 * Math.Pow(Math.Sqrt(Units + 0.25) - Math.Sqrt(Exposure + 0.25), 2);
 
-    internal Tally Plus(Tally other) => new(Units + other.Units, Exposure + other.Exposure);
-
-    internal Tally Minus(Tally other) => new(Units - other.Units, Exposure - other.Exposure);
+    internal Tally Plus(Tally other, double weight = 1) =>
+        new(Units + (weight * other.Units), Exposure + (weight * other.Exposure));
 
     /// <summary>Returns the log-likelihood that is gained by giving two periods separate rates.</summary>
     internal double Contrast(Tally other) => Score + other.Score - Plus(other).Score;
+
+    // The Poisson log-likelihood at the period's own rate, up to a constant.
+    private double Score => Units > 1e-9 && IsObserved ? Units * Math.Log(Units / Exposure) : 0;
 }
 
 /// <summary>Arithmetic on consecutive periods.</summary>
 internal static class Tallies
 {
     public const int Week = 7;
+    public const int Month = 28;
     public const int Year = 365;
 
     /// <summary>Adds up a range, which may reach beyond both ends.</summary>
     public static Tally Total(this Tally[] days, int from = 0, int to = int.MaxValue)
     {
-        var total = default(Tally);
-        for (var day = Math.Max(0, from); day < Math.Min(to, days.Length); day++)
+        var (units, exposure) = (0.0, 0.0);
+        from = Math.Clamp(from, 0, days.Length);
+        foreach (var day in days.AsSpan(from..Math.Clamp(to, from, days.Length)))
         {
-            total = total.Plus(days[day]);
+            (units, exposure) = (units + day.Units, exposure + day.Exposure);
         }
 
-        return total;
+        return new(units, exposure);
     }
 
-    /// <summary>Adds up blocks of equal length. Only the first can be shorter.</summary>
-    public static Tally[] InBlocks(this Tally[] days, int length)
+    /// <summary>Returns the last 52 weeks, the latest first.</summary>
+    public static Tally[] GetWeeks(this Tally[] days)
     {
-        var blocks = new Tally[(days.Length + length - 1) / length];
-        for (var ago = 0; ago < blocks.Length; ago++)
+        var weeks = new Tally[Math.Min(Year / Week, (days.Length + Week - 1) / Week)];
+        for (var ago = 0; ago < weeks.Length; ago++)
         {
-            blocks[^(ago + 1)] = days.Total(days.Length - ((ago + 1) * length), days.Length - (ago * length));
+            weeks[ago] = days.Total(days.Length - ((ago + 1) * Week), days.Length - (ago * Week));
         }
 
-        return blocks;
+        return weeks;
     }
 
-    /// <summary>Multiplies each exposure by a factor, which removes that factor from the rates.</summary>
-    public static Tally[] Given(this Tally[] days, Func<int, double> factor)
+    /// <summary>
+    /// Returns the relative rate of each weekday in a range. A day has the one at its index modulo 7.
+    /// </summary>
+    public static double[] GetWeekdays(this Tally[] days, int from, int to)
     {
-        var scaled = new Tally[days.Length];
-        for (var day = 0; day < days.Length; day++)
+        // Each starts from an even share, which is worth this many units.
+        const double PriorUnits = 10;
+        var weekdays = new Tally[Week];
+        for (var day = Math.Max(0, from); day < to; day++)
         {
-            scaled[day] = days[day].IsObserved ? new(days[day].Units, days[day].Exposure * factor(day)) : default;
+            weekdays[day % Week] = weekdays[day % Week].Plus(days[day]);
         }
 
-        return scaled;
+        var rate = weekdays.Total().Rate;
+        return Array.ConvertAll(weekdays, one => (one.Units + PriorUnits) / ((one.Exposure * rate) + PriorUnits));
     }
 
-    /// <summary>Returns the first observed day, and the day after the last.</summary>
-    public static (int From, int To) GetSpan(this Tally[] days) => (
-        Math.Max(0, Array.FindIndex(days, day => day.IsObserved)),
-        Array.FindLastIndex(days, day => day.IsObserved) + 1);
+    /// <summary>Returns the median rate of the weeks in stock. Those before the start of the sale count as 0.</summary>
+    public static double GetMedianRate(this Tally[] weeks)
+    {
+        Span<double> rates = stackalloc double[weeks.Length];
+        var (oldest, count) = (Array.FindLastIndex(weeks, week => week.IsObserved), 0);
+        for (var ago = 0; ago < weeks.Length; ago++)
+        {
+            rates[count] = weeks[ago].Rate;
+            count += weeks[ago].IsObserved || ago > oldest ? 1 : 0;
+        }
 
-    /// <summary>Returns the part of the log-likelihood that makes different exposures comparable.</summary>
-    public static double ScoreExposure(this Tally[] days) =>
-        days.Sum(day => day.Units > 0 ? day.Units * Math.Log(day.Exposure) : 0);
+        rates[..count].Sort();
+        return count == 0 ? 0 : (rates[(count - 1) / 2] + rates[count / 2]) / 2;
+    }
 
-    /// <summary>Estimates the variance per unit from the differences between blocks. It is at least 1.</summary>
-    /// <param name="blocks">The periods.</param>
-    /// <param name="lag">The distance between blocks that should have the same rate.</param>
-    public static double EstimateDispersion(this Tally[] blocks, int lag = 1)
+    /// <summary>
+    /// Estimates the variance per unit from the differences between the last weeks. It is at least 1.
+    /// </summary>
+    public static double EstimateDispersion(this Tally[] days)
+    {
+        // In a short season, most differences between weeks are its start and its end.
+        const int MinWeeks = 13;
+        var weeks = days.GetWeeks();
+        var weekly = Compare(weeks);
+        return weekly > 1 && weeks.Count(week => week.Units > 0) < MinWeeks
+            ? Math.Min(weekly, Compare(days[Math.Max(0, days.Length - Year)..]))
+            : weekly;
+    }
+
+    private static double Compare(Tally[] periods)
     {
         // Larger differences are changes, such as the start of a season, rather than noise.
         const double MaxRatio = 6;
         const int MinPairs = 4;
-        double[] deviances =
-        [
-            .. blocks.Zip(blocks.Skip(lag))
-                .Where(pair => pair.First.IsObserved && pair.Second.IsObserved)
-                .Where(pair => pair.First.Units + pair.Second.Units > 0)
-                .Select(pair => 2 * pair.First.Contrast(pair.Second))
-                .Order(),
-        ];
-        if (deviances.Length < MinPairs)
+        var deviances = new List<double>();
+        for (var at = 1; at < periods.Length; at++)
+        {
+            var (one, other) = (periods[at - 1], periods[at]);
+            if (one.IsObserved && other.IsObserved && one.Units + other.Units > 0)
+            {
+                deviances.Add(2 * one.Contrast(other));
+            }
+        }
+
+        if (deviances.Count < MinPairs)
         {
             return 1;
         }
 
-        var rough = Math.Max(1, 2 * deviances[(deviances.Length - 1) / 2]);
+        deviances.Sort();
+        var rough = Math.Max(1, 2 * deviances[(deviances.Count - 1) / 2]);
         return Math.Max(1, deviances.Where(one => one <= MaxRatio * rough).Average());
     }
-
-    /// <summary>Returns the dispersion of daily sales, allowing for weeks that differ by a share by chance.</summary>
-    public static double EstimateNoise(this Tally[] days, double share) =>
-        days.InBlocks(Week).EstimateDispersion()
-        + (share * share * Week * days.Total().Units / Math.Max(1, days.Count(day => day.IsObserved)));
 }

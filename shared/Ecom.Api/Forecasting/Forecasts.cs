@@ -10,7 +10,7 @@ public sealed record ForecastResponse
 
     public string? Category { get; init; }
 
-    /// <summary>The method used: the fixed one, or else the winner of the back-test.</summary>
+    /// <summary>The method used: the fixed one, or else the default, which is "recent-rate".</summary>
     public required string Method { get; init; }
 
     /// <summary>The method that a planner has fixed, or null if it is the default one.</summary>
@@ -39,6 +39,9 @@ public sealed record ForecastResponse
     /// <summary>The yearly season that the forecast follows, or null if none was found.</summary>
     public ForecastSeason? Season { get; init; }
 
+    /// <summary>The recent rate, and each cause that moves the forecast away from it. It is null in lists.</summary>
+    public ForecastExplanation? Explanation { get; init; }
+
     /// <summary>The expected units over the next 28 days.</summary>
     public required double Next28Days { get; init; }
 
@@ -65,7 +68,7 @@ public sealed record ForecastResponse
 
     public required IReadOnlyList<ForecastDay> Days { get; init; }
 
-    /// <summary>The back-test of the method used.</summary>
+    /// <summary>The back-test of the method used, before any cause moves it.</summary>
     public required MethodBacktest Backtest { get; init; }
 
     /// <summary>The back-tests of the other methods.</summary>
@@ -104,11 +107,8 @@ public sealed record TotalIntervals(double Low80, double High80, double Low95, d
 /// <param name="Units">The number of units ordered.</param>
 public sealed record ExcludedOrder(string OrderId, DateOnly Day, int Units);
 
-/// <summary>The yearly season that a forecast follows.</summary>
-/// <param name="Source">
-/// Whose sales it was mainly learnt from: product, group, category, shop, or similar, which stands for the products
-/// that sell at the same time of year.
-/// </param>
+/// <summary>The yearly season, as far as a forecast follows it.</summary>
+/// <param name="Source">Whose sales it was mainly learnt from: product, group, category or shop.</param>
 /// <param name="SourceId">The product ID, group ID or category. It is null for the other sources.</param>
 /// <param name="HistoryDays">The number of days of sales that it was learnt from.</param>
 /// <param name="Months">

@@ -106,12 +106,12 @@ public sealed record DemandTotal(
 
 /// <summary>The shop's yearly growth. A value of 0.2 means 20% more.</summary>
 /// <param name="Rate">
-/// The growth that forecasts apply: the planned one, or else the part of the measured one that is expected to last.
+/// The growth from the last 52 weeks to the next: the planned one, or else that of the shop's forecast.
 /// </param>
 /// <param name="Measured">
-/// The median product's growth in the last 26 weeks over a year before, or null if the history is too short.
+/// The shop's growth in the last half year over a year before, or null if the history is too short.
 /// </param>
-/// <param name="Products">The number of products that were compared.</param>
+/// <param name="Products">The number of products and groups in the shop's forecast.</param>
 /// <param name="Planned">The growth that a planner has entered, or null.</param>
 public sealed record ShopGrowth(double Rate, double? Measured, int Products, PlannedGrowth? Planned);
 

@@ -19,7 +19,7 @@ public sealed record ProductDemand
     /// <summary>Product id.</summary>
     public required string ProductId { get; init; }
 
-    /// <summary>The forecasting method, for example "shop-share".</summary>
+    /// <summary>The forecasting method, for example "recent-rate".</summary>
     public required string Method { get; init; }
 
     /// <summary>Expected units in the next 7 days.</summary>

@@ -40,4 +40,25 @@ public sealed class ForecastPageTests(DemoShop shop)
         await tab.GoToAsync("/stock/accuracy");
         await tab.SeeAsync("95.0%", tab.Card("Service level"));
     }
+
+    [Fact]
+    public async Task A_planner_sees_why_and_chooses_recent_sales()
+    {
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/products/p-0007");
+        await tab.OpenProductTabAsync("Forecast");
+        var card = tab.Card("Why this forecast");
+        await tab.SeeAsync("The latest weeks count more", card);
+        await tab.CheckLayoutAsync("product-forecast-causes");
+
+        await tab.Button("Change basis", card).ClickAsync();
+        await tab.Dialog.GetByLabel("Basis", new() { Exact = true }).SelectOptionAsync("recent");
+        await tab.SubmitAsync();
+        await tab.GoToAsync("/stock/forecast?product=p-0007");
+        await tab.SeeAsync("Recent sales", tab.Card("Forecast basis"));
+
+        await tab.Button("Change basis").ClickAsync();
+        await tab.Dialog.GetByLabel("Basis", new() { Exact = true }).SelectOptionAsync("");
+        await tab.SubmitAsync();
+        await tab.SeeAsync("All products have Ecom's forecast", tab.Card("Forecast basis"));
+    }
 }

@@ -25,6 +25,8 @@ public sealed class StockApiTests(DemoShop shop)
         await ChangePlansAsync(products);
         await _planner.PutAsync(Service, $"/v1/launches/{products.Ids[1]}", new { units = 10 });
         await _planner.DeleteAsync(Service, $"/v1/launches/{products.Ids[1]}");
+        await _planner.PutAsync(Service, "/v1/forecast-bases", new { basis = "recent", productId });
+        await _planner.DeleteAsync(Service, $"/v1/forecast-bases?productId={productId}");
         await _planner.AssertAuditedAsync(Service, operation => operation.Scopes.Contains(Scopes.Planning));
     }
 

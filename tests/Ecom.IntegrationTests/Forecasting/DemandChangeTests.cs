@@ -19,10 +19,14 @@ public sealed class DemandChangeTests
         var changed = await shop.ReadAsync<Changed[]>("/v1/forecasts?change=any");
 
         Assert.Equal(["rising", "gap", "falling"], changed.Select(one => one.ProductId));
-        Assert.All(changed.Zip([560.0, 280, 56]), one => Assert.Equal(one.Second, one.First.Next28Days, 6.0));
+
+        // Both changes are two weeks old. The means of eight weeks are 8 and 11.75 a day.
+        Assert.InRange(changed[0].Next28Days / 28, 12, 20);
+        Assert.Equal(280, changed[1].Next28Days, 6.0);
+        Assert.InRange(changed[2].Next28Days / 28, 2, 5.5);
         Assert.Equal(
             "Demand rose around 7 November 2026. The product has since sold about 20 a day instead of 4. The forecast "
-                + "follows the new level.",
+                + "does not fully follow this yet, so check the next order.",
             changed[0].Warning);
         Assert.Contains("nothing for 41 days from 7 October 2026", changed[1].Warning, StringComparison.Ordinal);
         Assert.Equal(changed[2], await shop.ReadAsync<Changed>("/v1/products/falling/forecast"));

@@ -33,8 +33,8 @@ public sealed class ForecastingTests : IAsyncLifetime
             Assert.True(day.Expected <= day.High80 && day.High80 <= day.High95);
         });
         Assert.True(forecast.Backtest.Origins > 0);
-        Assert.Equal("mean", forecast.Backtest.Method);
-        Assert.Empty(forecast.OtherBacktests);
+        Assert.Equal("recent-rate", forecast.Backtest.Method);
+        Assert.Equal("mean", Assert.Single(forecast.OtherBacktests).Method);
     }
 
     [Fact]

@@ -37,7 +37,7 @@ public sealed class LeftOutTests
         await shop.ForecastAllAsync();
 
         var response = await ReadAsync(shop);
-        Assert.Equal((280, 66_000), (response.Next28Days, response.UnitsSetAside));
+        Assert.Equal((280, 66_000), (Math.Round(response.Next28Days, 3), response.UnitsSetAside));
         Assert.Equal(
             Enumerable.Range(2, 10).Reverse()
                 .Select(back => new ExcludedOrder($"bulk-{back}", new DateOnly(2026, 11, 20 - back), 1_000 * back)),

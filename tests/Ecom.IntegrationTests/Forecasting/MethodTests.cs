@@ -32,8 +32,8 @@ public sealed class MethodTests : IAsyncLifetime
         var compared = await new PlanningClient(second.CreateClient("read")).CompareMethodsAsync("tea");
 
         Assert.Equal(
-            "adida arima combined croston ets imapa mean mean-28 mean-56 mstl optimised-theta sba seasonal-naive "
-                + "slow-demand theta tsb",
+            "adida arima combined croston ets imapa mean mean-28 mean-56 mstl optimised-theta recent-rate sba "
+                + "seasonal-naive slow-demand theta tsb",
             string.Join(' ', compared.Methods.Select(one => one.Method).Order(StringComparer.Ordinal)));
         Assert.Equal((before.Method, null), (compared.Automatic, compared.Fixed));
         Assert.Equal(before.Days, compared.Methods.Single(one => one.Method == before.Method).Days);

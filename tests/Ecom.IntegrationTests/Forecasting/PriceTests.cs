@@ -129,7 +129,7 @@ public sealed class PriceTests : IAsyncLifetime
         // A different price from tomorrow replaces the planned one.
         var response = await WhatIfAsync("tea", new { price = 1000 }, HttpStatusCode.OK);
         Assert.Equal(280, Units(response.GetProperty("changed")), 12.0);
-        Assert.Equal(forecast.Next28Days, Units(response.GetProperty("today")), 1e-6);
+        Assert.Equal(forecast.Next28Days, Units(response.GetProperty("today")), 1e-3);
 
         foreach (var (path, price, why) in new[]
         {

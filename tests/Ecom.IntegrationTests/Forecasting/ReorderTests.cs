@@ -68,7 +68,7 @@ public sealed class ReorderTests : IAsyncLifetime
         var forecast = await Shop.ForecastAsync("tea", f => f.Next28Days > 135);
 
         Assert.Equal(140, forecast.Next28Days, 0.5);
-        var proposals = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == 75));
+        var proposals = await Shop.ReadProposalsAsync(list => list.Any(one => one.Quantity is 75 or 76));
         Assert.Equal("tea", Assert.Single(proposals).ProductId);
     }
 

@@ -1,8 +1,11 @@
+using System.Net;
+using System.Net.Http.Json;
 using Dapper;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
+using PlanningClient = Ecom.Client.PlanningClient;
 using ProductForecast = Ecom.Client.ProductForecast;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -18,13 +21,16 @@ public sealed class SeasonTests
 
         var advent = await ForecastGiftsAsync(shop, new(2026, 11, 24));
 
-        Assert.InRange(advent.Average(gift => gift.Next28Days), 0.8 * 140, 1.2 * 140);
-        Assert.Equal("shop", advent[0].Season?.Source);
-        Assert.InRange(advent[0].Season!.Months[11] / advent[0].Season!.Months[5], 3.3, 4.4);
+        // Without a category, the gifts share a season with products that sell no more in Advent.
+        Assert.InRange(advent.Average(gift => gift.Next28Days), 0.6 * 140, 1.2 * 140);
+        Assert.Contains(advent, gift => gift.Season?.Source == "shop");
+        Assert.InRange(advent.Average(gift => gift.Season!.Months[11] / gift.Season.Months[5]), 2.8, 4.4);
 
+        await ChooseRecentSalesAsync(shop);
         var january = await ForecastGiftsAsync(shop, new(2026, 12, 29));
 
-        Assert.InRange(january.Average(gift => gift.Next28Days), 0.8 * 28, 1.2 * 28);
+        // The mean of eight weeks would give three times the sales.
+        Assert.InRange(january.Average(gift => gift.Next28Days), 0.8 * 28, 1.5 * 28);
         Assert.All(january, gift => Assert.InRange(gift.SafetyStock, 1, 15));
 
         await shop.StockAsync("gift-1", 60);
@@ -34,12 +40,39 @@ public sealed class SeasonTests
         await shop.ReviseAsync();
 
         var diary = await shop.ReadAsync<ProductForecast>("/v1/products/diary/forecast");
-        Assert.InRange(diary.Next28Days, 0.9 * 26 * 20, 1.1 * 26 * 20);
+        Assert.InRange(diary.Next28Days, 0.3 * 26 * 20, 0.8 * 26 * 20);
         Assert.True(diary.Season is { Source: "product", IsAssumed: true });
         var proposal = Assert.Single(await shop.ReadProposalsAsync(all => all.Count > 0));
         Assert.Equal("diary", proposal.ProductId);
-        Assert.InRange(proposal.Quantity, 280, 620);
+        Assert.InRange(proposal.Quantity, 100, 620);
         Assert.Equal(0, await shop.CountAsync("forecasts where product_id = 'gone'"));
+    }
+
+    private static async Task ChooseRecentSalesAsync(RunningForecasting shop)
+    {
+        const string Path = "/v1/forecast-bases";
+        var ops = shop.Service.CreateClient("ops");
+        Task<ProductForecast> ReadGiftAsync() => shop.ReadAsync<ProductForecast>("/v1/products/gift-1/forecast");
+        Assert.Contains((await ReadGiftAsync()).Explanation!.Causes, cause => cause is { Kind: "season", Units: > 50 });
+        foreach (var wrong in new object[]
+        {
+            new { basis = "last-year" }, new { basis = "recent", productId = "nothing" },
+            new { basis = "recent", category = "" }, new { basis = "recent", product = "gift-1" },
+        })
+        {
+            Assert.Equal(HttpStatusCode.BadRequest, (await ops.PutAsJsonAsync(Path, wrong)).StatusCode);
+        }
+
+        await new PlanningClient(ops).SetForecastBasisAsync("recent");
+        await new PlanningClient(ops).SetForecastBasisAsync("recent");
+        await shop.ForecastAllAsync();
+
+        var gift = await ReadGiftAsync();
+        Assert.Equal(("recent", null), (gift.Explanation!.Basis, gift.Season));
+        Assert.Equal(28 * gift.Explanation.RecentRate, gift.Next28Days, 3);
+        Assert.Equal(1, await shop.CountAsync("forecast_bases"));
+        Assert.Equal(HttpStatusCode.NotFound, (await ops.DeleteAsync($"{Path}?productId=gift-1")).StatusCode);
+        Assert.Equal(HttpStatusCode.NoContent, (await ops.DeleteAsync(Path)).StatusCode);
     }
 
     // Gifts sell one a day, and five in Advent. The diary sold last January only, and another product until March.

@@ -21,7 +21,7 @@ public sealed class ShopModelTests
 
         var forecast = await shop.ForecastAsync("p-99", f => f.HistoryDays == 420);
 
-        Assert.Equal("shop-share", forecast.Backtest.Method);
+        Assert.Equal("recent-rate", forecast.Backtest.Method);
         var mean = Assert.Single(forecast.OtherBacktests);
 
         using var pinned = await shop.Service.CreateClient("ops")

@@ -32,8 +32,9 @@ public sealed class UpdateTests : IAsyncLifetime
         await _shop.PublishAsync(Order("late", "tea", 28, LastDay.AddDays(-1)));
         await _shop.PublishAsync(Order("later", "tea", 28, LastDay.AddDays(-8)));
 
-        // The larger of two equal weeks counts as the other: 5 per day.
-        var raised = await ExpectAsync("tea", 140);
+        // The mean of eight weeks is 5 a day, and that of the last two is 8.
+        var raised = await ExpectAsync("tea", null);
+        Assert.InRange(raised.Next28Days, 28 * 5, 28 * 8);
         await _shop.ReadProposalsAsync(list => Math.Abs(list.Single().OrderUpTo - raised.OrderUpTo) < 0.01);
         await AssertUndisturbedAsync();
 
@@ -66,7 +67,7 @@ public sealed class UpdateTests : IAsyncLifetime
     {
         await _shop.PublishAsync(Order("first", "mug", 2, _shop.Clock.Now));
 
-        var first = await ExpectAsync("mug", 1);
+        var first = await ExpectAsync("mug", 2.1);
         Assert.Equal((DateOnly.FromDateTime(LastDay.Date), 2), (first.Origin, first.UnitsToday));
         await _shop.ForecastAllAsync();
         _runs++;
@@ -87,7 +88,7 @@ public sealed class UpdateTests : IAsyncLifetime
 
         await _shop.PublishAsync(Order("live", "mug", 1, LastDay));
 
-        await ExpectAsync("mug", 0.5);
+        await ExpectAsync("mug", 1);
         Assert.Equal(0, await _shop.CountAsync("forecasts where product_id = 'pot'"));
         Assert.Equal(112, (await ExpectAsync("tea", null)).Next28Days, 1e-6);
     }
@@ -100,7 +101,7 @@ public sealed class UpdateTests : IAsyncLifetime
 
         await _shop.PublishAsync(Order("new", "mug", 1, LastDay));
 
-        await ExpectAsync("mug", 0.5);
+        await ExpectAsync("mug", 1);
         Assert.Equal(0, await _shop.CountAsync("stale_forecasts"));
         await AssertUndisturbedAsync();
     }
@@ -113,7 +114,7 @@ public sealed class UpdateTests : IAsyncLifetime
         await _shop.PublishAsync(Order("morning", "mug", 1, _shop.Clock.Now));
 
         var origin = DateOnly.FromDateTime(LastDay.Date).AddDays(1);
-        Assert.Equal(origin, (await ExpectAsync("mug", 0.5)).Origin);
+        Assert.Equal(origin, (await ExpectAsync("mug", 1)).Origin);
         Assert.Equal(origin, (await ExpectAsync("tea", null)).Origin);
     }
 

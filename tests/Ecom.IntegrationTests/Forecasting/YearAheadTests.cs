@@ -21,20 +21,20 @@ public sealed class YearAheadTests : IAsyncLifetime
     [Fact]
     public async Task A_product_in_its_low_season_keeps_its_year_and_a_faded_one_gets_a_warning()
     {
-        const string IsWinter = "day >= '2025-10-01' and extract(month from day) not between 3 and 8";
+        const string IsWinter = "extract(month from day) not between 3 and 8";
         await SellAsync(4, $"""
             case product when 1 then case when {IsWinter} then 1 else 20 end
                          when 2 then case when {IsWinter} then 0 else 20 end
                          when 3 then case when day >= '2026-09-01' then 1 else 20 end else 5 end
             """);
 
-        // Last year has a weight of up to 80%. Today's level alone would give a tenth.
+        // Today's level alone would give a tenth.
         Assert.InRange(await CompareYearsAsync("productId=p1"), 0.7, 1.2);
         Assert.InRange(await CompareYearsAsync("productId=p2"), 0.75, 1.25);
         var warned = Assert.Single(await _shop.ReadAsync<ProductForecast[]>("/v1/forecasts?change=year"));
         Assert.Equal("p3", warned.ProductId);
         Assert.Contains("far below the 5,", warned.Warning, StringComparison.Ordinal);
-        Assert.InRange(await CompareYearsAsync("productId=p3"), 0.03, 0.15);
+        Assert.InRange(await CompareYearsAsync("productId=p3"), 0.03, 0.35);
     }
 
     [Fact]

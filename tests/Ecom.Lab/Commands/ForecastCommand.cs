@@ -12,16 +12,14 @@ namespace Ecom.Lab.Commands;
 /// <summary><c>./ecom evaluate forecast</c></summary>
 internal static class ForecastCommand
 {
-    private static readonly Option<FileInfo?> _sales = File(
-        "--sales", $"{SalesFile.Formats}. The default is a simulated shop.");
-
     private static readonly Option<DateOnly?> _until = new("--until")
     {
         Description = "Last day of the shop that counts; default the last one there is.",
     };
 
     private static readonly Option<int> _origins = Number(
-        "--origins", 8, "Days to forecast a shop from, the latest ones.");
+        "--origins", 10_000,
+        "The most dates to forecast a shop from, the latest ones. Each has eight weeks before it.");
 
     private static readonly Option<int> _daysApart = Number(
         "--days-apart", 14, "Days between origins. Later months are scored from the origins that are early enough.");
@@ -73,9 +71,10 @@ internal static class ForecastCommand
     {
         var command = new Command("forecast", "Forecasts the past as the service does, and compares it with sales.")
         {
-            _sales, _until, _origins, _train, _test, _info, _series, _horizon, _season, _methods, _threads, _seed,
-            _scale, _shop, _daysApart, SalesFile.Thin, _json,
+            _until, _origins, _train, _test, _info, _series, _horizon, _season, _methods, _threads, _seed,
+            _scale, _shop, _daysApart, _json,
         };
+        SalesFile.AddTo(command);
         command.SetAction((parsed, cancellation) => Task.Run(() => RunAsync(parsed, cancellation), cancellation));
         return command;
     }
@@ -96,12 +95,12 @@ internal static class ForecastCommand
             throw new SetupException("--methods needs --train or --series: a shop is forecast as the service does.");
         }
 
-        if (parsed.GetValue(_scale) > 1 && (held is not null || parsed.GetValue(_sales) is not null))
+        if (parsed.GetValue(_scale) > 1 && (held is not null || SalesFile.IsGiven(parsed)))
         {
             throw new SetupException("--scale is for the simulated shop, not for a file.");
         }
 
-        if (parsed.GetValue(_shop) is not null && (held is not null || parsed.GetValue(_sales) is not null))
+        if (parsed.GetValue(_shop) is not null && (held is not null || SalesFile.IsGiven(parsed)))
         {
             throw new SetupException("--shop chooses a simulated shop, so it cannot be used with a file.");
         }
@@ -113,6 +112,7 @@ internal static class ForecastCommand
             : await new DemandEvaluation(
                 Shop(parsed), parsed.GetValue(_origins), parsed.GetValue(_daysApart), lanes, cancellation).RunAsync();
         EvaluationReport.Print(result);
+        result.Dates?.Print();
         if (parsed.GetValue(_json) is { } file)
         {
             EvaluationReport.Write(
@@ -134,9 +134,8 @@ internal static class ForecastCommand
 
     private static ShopDemand Shop(ParseResult parsed)
     {
-        var (sales, until, scale) = (parsed.GetValue(_sales), parsed.GetValue(_until), parsed.GetValue(_scale));
-        var stage = sales is null ? "simulating a shop" : $"reading {sales.Name}";
-        AnsiConsole.MarkupLineInterpolated($"[grey]{stage}[/]");
+        var (until, scale) = (parsed.GetValue(_until), parsed.GetValue(_scale));
+        AnsiConsole.MarkupLineInterpolated($"[grey]{(SalesFile.IsGiven(parsed) ? "reading" : "simulating")} a shop[/]");
         var end = until?.AddDays(1) ?? DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime);
         if (parsed.GetValue(_shop) == ShopOption.Fashion)
         {
@@ -145,7 +144,7 @@ internal static class ForecastCommand
                 FashionShop.Generate(fashion with { Customers = scale * fashion.Customers }, end.AddDays(-1)));
         }
 
-        if (sales is null)
+        if (!SalesFile.IsGiven(parsed))
         {
             var demo = new ShopOptions { Seed = parsed.GetValue(_seed) };
             var options = scale == 1 ? demo
@@ -153,7 +152,7 @@ internal static class ForecastCommand
             return ShopDemand.FromSimulation(options, end);
         }
 
-        var shop = SalesFile.Read(sales, parsed.GetValue(SalesFile.Thin));
+        var shop = SalesFile.Read(parsed);
         return until is { } day ? shop.Until(day) : shop;
     }
 

@@ -29,11 +29,6 @@ internal static class PricesCommand
             Description = "Check the price advice and its chance of a gain on ten simulated shops. With --sales, "
                 + "count the advice.",
         };
-        var sales = new Option<FileInfo?>("--sales")
-        {
-            Description = "Order lines or daily totals, as for evaluate forecast. Compares the price forecast with no "
-                + "change.",
-        };
         var fading = new Option<bool>("--fading")
         {
             Description = "With --sales: mark products down as their demand fades, and check the learnt elasticity.",
@@ -45,17 +40,18 @@ internal static class PricesCommand
             "Compares learnt price and promotion effects with the true ones of an invented shop. With --sales, it "
             + "evaluates the price forecast, the advice or markdowns.")
         {
-            seed, series, sales, advice, fading, json,
+            seed, series, advice, fading, json,
         };
         columns.AddTo(command);
+        SalesFile.AddTo(command);
         command.SetAction(async (parsed, cancellation) =>
         {
-            if (parsed.GetValue(fading) && (parsed.GetValue(sales) is null || parsed.GetValue(advice)))
+            if (parsed.GetValue(fading) && (!SalesFile.IsGiven(parsed) || parsed.GetValue(advice)))
             {
                 throw new SetupException("--fading needs --sales, and cannot be used with --advice.");
             }
 
-            if (parsed.GetValue(sales) is not null && parsed.GetValue(series) is not null)
+            if (SalesFile.IsGiven(parsed) && parsed.GetValue(series) is not null)
             {
                 throw new SetupException("Use either --sales or --series.");
             }
@@ -67,7 +63,7 @@ internal static class PricesCommand
 
             var result = parsed.GetValue(series) is { } file
                 ? new EffectsEvaluation(file.Name, columns.GetPlanned(parsed), columns.Read(parsed, file)).Run()
-                : parsed.GetValue(sales) is { } sold ? await EvaluateAsync(SalesFile.Read(sold))
+                : SalesFile.IsGiven(parsed) ? await EvaluateAsync(SalesFile.Read(parsed))
                 : parsed.GetValue(advice) ? new AdviceEvaluation(parsed.GetValue(seed), _lastDay).Run()
                 : new PricesEvaluation(
                     PricedShop.Generate(new PricedShopOptions { Seed = parsed.GetValue(seed) }, _lastDay),

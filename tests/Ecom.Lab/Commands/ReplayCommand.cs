@@ -15,11 +15,6 @@ internal static class ReplayCommand
 {
     private static readonly ForecastingOptions _defaults = new();
 
-    private static readonly Option<FileInfo?> _sales = new("--sales")
-    {
-        Description = "A shop's sales, as for evaluate forecast. The default is a simulated shop.",
-    };
-
     private static readonly Option<DateOnly?> _until = new("--until")
     {
         Description = "Last day of the replay; default the last one there is.",
@@ -71,8 +66,9 @@ internal static class ReplayCommand
         var command = new Command(name, $"Replays a {name} with a {leadTime}-day supplier and all proposals accepted, "
             + "and compares the stock with simple rules at equal fill rate.")
         {
-            _sales, SalesFile.Thin, _until, _serviceLevel, _products, _threads, _seed, _json,
+            _until, _serviceLevel, _products, _threads, _seed, _json,
         };
+        SalesFile.AddTo(command);
         command.SetAction((parsed, cancellation) => Task.Run(() => RunAsync(parsed, cancellation), cancellation));
         return command;
 
@@ -105,13 +101,13 @@ internal static class ReplayCommand
     private static ShopDemand ReadShop(ParseResult parsed, Func<int, DateOnly, ShopDemand> simulate)
     {
         var until = parsed.GetValue(_until);
-        if (parsed.GetValue(_sales) is not { } sales)
+        if (!SalesFile.IsGiven(parsed))
         {
             var yesterday = DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime).AddDays(-1);
             return simulate(parsed.GetValue(_seed), until ?? yesterday);
         }
 
-        var shop = SalesFile.Read(sales, parsed.GetValue(SalesFile.Thin)).WithoutBulk();
+        var shop = SalesFile.Read(parsed).WithoutBulk();
         return until is { } day ? shop.Until(day) : shop;
     }
 }

@@ -68,6 +68,7 @@ internal static class EvaluationReport
                 gigaflops,
                 @default = result.Default,
                 skipped = result.Skipped,
+                dates = result.Dates?.Rows,
                 results = result.Rows.Select(row => new
                 {
                     row.Model,

@@ -1,4 +1,5 @@
 using Ecom.Algorithms.Recommendation.Tuning;
+using Ecom.Lab.Evaluate.Forecast;
 
 namespace Ecom.Lab.Evaluate;
 
@@ -33,6 +34,9 @@ internal sealed record EvaluationResult(string DataSet, string Default, IReadOnl
 
     /// <summary>The reason for each method that has no row.</summary>
     public IReadOnlyDictionary<string, string>? Skipped { get; init; }
+
+    /// <summary>The errors of a shop's forecast on each date; otherwise null.</summary>
+    public DateComparison? Dates { get; init; }
 }
 
 /// <summary>Chooses the protocol by the files.</summary>

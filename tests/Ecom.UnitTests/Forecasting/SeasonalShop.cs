@@ -18,6 +18,8 @@ internal sealed class SeasonalShop(DateOnly origin, int days)
 
     public List<Promotion> Promotions { get; } = [];
 
+    public List<ForecastBasis> Bases { get; } = [];
+
     /// <summary>Adds products with the same daily rate.</summary>
     public SeasonalShop Add(
         string name,
@@ -42,6 +44,7 @@ internal sealed class SeasonalShop(DateOnly origin, int days)
     public async Task<SeasonalShop> ForecastAsync()
     {
         var shop = new ShopDemand("shop", _first, days, _products) { Promotions = Promotions, Events = Events };
+        shop = shop with { Bases = Bases };
         var forecasts = await new ServedForecasts(shop, 1, CancellationToken.None).ForecastAsync(days);
         _forecasts = [.. forecasts.OfType<ProductForecast>()];
         return this;
@@ -49,6 +52,10 @@ internal sealed class SeasonalShop(DateOnly origin, int days)
 
     public ProductForecast[] Find(string name) =>
         Array.FindAll(_forecasts, one => one.ProductId.StartsWith(name + "/", StringComparison.Ordinal));
+
+    /// <summary>Returns the forecast of some coming days as a share of their true total.</summary>
+    public double GetShare(string name, int first, int count) => Find(name).Sum(one => one.Outlook!.Sum(first, count))
+        / Enumerable.Range(first + 1, count).Sum(day => _rates[name](origin.AddDays(day)));
 
     /// <summary>Asserts that each period of the coming year is near its true total.</summary>
     public void AssertYear(string name, double tolerance = 0.2, int period = 28)

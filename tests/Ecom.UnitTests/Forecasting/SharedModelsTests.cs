@@ -38,6 +38,6 @@ public sealed class SharedModelsTests
 
         Assert.Equal(
             [new(days[0], 1000, 0, false), new(days[1], 800, 0.25f, false), new OfferDay(days[2], 800, 0, true)],
-            SharedModels.None.Usual(product, shop).History.Offers);
+            SharedModels.None.AtListPrice(product, shop).Offers);
     }
 }

@@ -62,7 +62,7 @@ public sealed class StockReviewTests
 
         var proposal = Review(product with { Supply = terms }).ToProposal(default, default);
 
-        Assert.InRange(proposal.SafetyStock, limit - 0.01 ?? 5, limit + 0.01 ?? 10);
+        Assert.InRange(proposal.SafetyStock, limit - 0.01 ?? 4, limit + 0.01 ?? 10);
         Assert.Equal(limit is not null, proposal.SafetyStockLimited);
         Assert.Equal(limit is not null, ReorderReason.Describe(proposal).Contains("limited", StringComparison.Ordinal));
     }

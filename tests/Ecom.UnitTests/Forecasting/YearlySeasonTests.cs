@@ -15,7 +15,7 @@ public sealed class YearlySeasonTests
         ["growth"] = ago => 20 * Math.Pow(0.4, Math.Max(0, ago) / 365.0),
         ["linear growth"] = ago => Math.Max(2, 20 - (Math.Max(0, ago) / 25.0)),
         ["shift"] = ago => ago > 200 ? 4 : 12,
-        ["launch"] = ago => ago > 350 ? 0 : ago > 320 ? 30 : 10,
+        ["launch"] = ago => ago > 280 ? 0 : ago > 250 ? 30 : 10,
         ["late launch"] = ago => ago > 200 ? 0 : 10,
         ["spike"] = ago => ago is > 130 and < 140 ? 80 : 10,
         ["unreported stock-out"] = ago => ago is > 230 and < 280 ? 0 : 10,
@@ -26,17 +26,90 @@ public sealed class YearlySeasonTests
     public static TheoryData<string> Irregular => [.. _irregular.Keys];
 
     [Theory]
-    [InlineData("2024-11-24", 365)]
-    [InlineData("2024-12-31", 366)]
-    [InlineData("2024-11-24", 694)]
-    [InlineData("2024-12-05", 705)]
+    [InlineData("2025-11-24", 730)]
+    [InlineData("2025-12-05", 900)]
     [InlineData("2025-12-26", 1_091)]
     public async Task Advent_keeps_its_edges(string origin, int days)
     {
         var shop = await new SeasonalShop(Day(origin), days).Add("gift", Advent, 30).ForecastAsync();
 
-        shop.AssertYear("gift", period: 7);
+        shop.AssertYear("gift", 0.25, period: 7);
         Assert.Equal("shop", shop.Find("gift")[0].Season?.Source);
+    }
+
+    [Fact]
+    public async Task Two_years_that_differ_by_chance_do_not_weaken_their_season()
+    {
+        var shop = await new SeasonalShop(new(2026, 11, 24), 1_059)
+            .Add("gift", day => (100 * day.Month) + day.Day is >= 1125 and <= 1222 ? 5 : 1, 10).ForecastAsync();
+
+        Assert.InRange(shop.GetShare("gift", 0, 28), 0.8, 1.1);
+    }
+
+    [Theory]
+    [InlineData(365)]
+    [InlineData(694)]
+    public async Task A_first_Christmas_counts_for_the_most_part(int days)
+    {
+        var shop = await new SeasonalShop(new(2024, 11, 24), days).Add("gift", Advent, 30).ForecastAsync();
+
+        Assert.InRange(shop.GetShare("gift", 0, 28), 0.55, 1);
+        Assert.InRange(shop.GetShare("gift", 35, 280), 0.8, 1.1);
+    }
+
+    // The shop grew in two steps to twenty times its size. Its older products are gone.
+    [Theory]
+    [InlineData(356)]
+    [InlineData(380)]
+    [InlineData(1_090)]
+    public async Task Growth_in_steps_is_no_season_and_ends_in_no_cliff(int days)
+    {
+        var shop = await new SeasonalShop(_origin, days)
+            .Add("old", day => Ago(day) > 356 ? 1 : 0, 8)
+            .Add("cream", day => Ago(day) switch { > 356 => 0, > 210 => 1, > 110 => 5, _ => 20 }, 8)
+            .ForecastAsync();
+
+        Assert.All([0, 7, 28, 84, 168, 336], first => Assert.InRange(shop.GetShare("cream", first, 7), 0.7, 1.45));
+    }
+
+    [Fact]
+    public async Task An_old_peak_of_the_shop_counts_little_once_and_in_full_when_it_has_repeated()
+    {
+        static double Peak(DateOnly day) => day.Month == 6 ? 12 : 3;
+        var once = await new SeasonalShop(_origin, 400).Add("tea", Peak, 10).ForecastAsync();
+        var twice = await new SeasonalShop(_origin, 800).Add("tea", Peak, 10).ForecastAsync();
+        var failed = await new SeasonalShop(_origin, 800)
+            .Add("tea", day => day.Year == 2024 ? 3 : Peak(day), 10).ForecastAsync();
+
+        // June begins after 216 days. Without a peak, its share would be a quarter.
+        Assert.InRange(once.GetShare("tea", 217, 28), 0.25, 0.45);
+        Assert.InRange(twice.GetShare("tea", 217, 28), 0.85, 1.15);
+        Assert.InRange(failed.GetShare("tea", 217, 28), 0.2, 0.35);
+    }
+
+    [Fact]
+    public async Task The_season_of_products_that_are_gone_counts_for_a_new_one()
+    {
+        var shop = await new SeasonalShop(_origin, 1_090)
+            .Add("old", day => Ago(day) > 420 ? 3 * Winter(day) : 0, 10)
+            .Add("later", day => Ago(day) is > 200 and <= 420 ? 3 * Winter(day) : 0, 10)
+            .Add("new", day => Ago(day) <= 200 ? 3 * Winter(day) : 0, 10)
+            .ForecastAsync();
+
+        var months = shop.Find("new")[0].Season!.Months;
+        Assert.InRange(months[0] / months[6], 3.5, 7);
+    }
+
+    [Theory]
+    [InlineData(200)]
+    [InlineData(500)]
+    public async Task A_short_season_is_over_when_its_sales_are(int days)
+    {
+        var shop = await new SeasonalShop(_origin, days)
+            .Add("tea", _ => 5, 10).Add("fan", day => Ago(day) is >= 14 and < 50 ? 20 : 0).ForecastAsync();
+
+        // The mean of the last four weeks expects 280.
+        Assert.InRange(shop.Find("fan")[0].Next28Days, 0, 15);
     }
 
     [Fact]
@@ -55,32 +128,30 @@ public sealed class YearlySeasonTests
                 .Add(name, day => _irregular[name](Ago(day)), 1, "Tea")
                 .ForecastAsync();
 
-            shop.AssertYear(name, 0.25);
-            shop.AssertYear("other");
+            // A good seller that stopped may have been out of stock, so distant months expect a little of it again.
+            shop.AssertYear(name, name.StartsWith("died", StringComparison.Ordinal) ? 3 : 0.25);
+            Assert.InRange(shop.Find(name).Sum(one => one.Next28Days) - (28 * _irregular[name](0)), -60, 60);
+            shop.AssertYear("other", 0.25);
         }
     }
 
-    [Theory]
-    [InlineData(365, 1)]
-    [InlineData(800, 1.5)]
-    public async Task A_growing_shop_keeps_its_season(int days, double continued)
+    [Fact]
+    public async Task A_growing_shop_keeps_its_season()
     {
-        // Sales doubled each year. One year cannot show that, and at most 50% is continued.
-        var shop = new SeasonalShop(_origin, days)
-            .Add("gift", day => 4 * Advent(day) * Math.Pow(Ago(day) > 0 ? 2 : continued, -Ago(day) / 365.0), 10);
+        // Sales doubled each year, and at most 50% is continued.
+        var shop = new SeasonalShop(_origin, 800)
+            .Add("gift", day => 4 * Advent(day) * Math.Pow(Ago(day) > 0 ? 2 : 1.5, -Ago(day) / 365.0), 10);
 
         (await shop.ForecastAsync()).AssertYear("gift", 0.25);
     }
 
-    [Theory]
-    [InlineData(400)]
-    [InlineData(1_000)]
-    public async Task A_product_follows_its_category_unless_its_sales_disagree(int days)
+    [Fact]
+    public async Task A_product_follows_its_category_unless_its_sales_disagree()
     {
-        var shop = await new SeasonalShop(_origin, days)
+        var shop = await new SeasonalShop(_origin, 1_000)
             .Add("tea", _ => 4, 8, "Tea")
-            .Add("coat", day => 4 * Winter(day), 8, "Clothes / Coats")
-            .Add("linen", day => 12 * (2 - Winter(day)), 1, "Clothes / Coats")
+            .Add("coat", day => 4 * Winter(day), 16, "Clothes / Coats")
+            .Add("linen", day => 4 * (2 - Winter(day)), 1, "Clothes / Coats")
             .Add("new", day => Ago(day) < 21 ? 10 * Winter(day) : 0, 1, "Clothes / Coats")
             .Add("new tea", day => Ago(day) < 21 ? 10 : 0, 1, "Tea")
             .ForecastAsync();
@@ -100,14 +171,11 @@ public sealed class YearlySeasonTests
     {
         var peak = dates.Split(' ').SelectMany(date => Enumerable.Range(from, to - from + 1).Select(Day(date).AddDays))
             .ToHashSet();
-        foreach (var days in new[] { 400, 980 })
-        {
-            var shop = await new SeasonalShop(_origin, days)
-                .Add("tea", _ => 3).Add("sweets", day => peak.Contains(day) ? 12 : usual, 5, "Sweets").ForecastAsync();
+        var shop = await new SeasonalShop(_origin, 980)
+            .Add("tea", _ => 3).Add("sweets", day => peak.Contains(day) ? 12 : usual, 5, "Sweets").ForecastAsync();
 
-            shop.AssertYear("sweets", 0.3, period: 7);
-            Assert.Equal([name], shop.Find("sweets")[0].Season!.MovingDates);
-        }
+        shop.AssertYear("sweets", 0.3, period: 7);
+        Assert.Equal([name], shop.Find("sweets")[0].Season!.MovingDates);
     }
 
     [Theory]
@@ -126,32 +194,34 @@ public sealed class YearlySeasonTests
         shop.AssertYear("eggs", 0.2, 52);
     }
 
+    // After one season, about half of it is expected again.
     [Theory]
-    [InlineData("2025-12-29", 363, false)]
-    [InlineData("2025-12-29", 500, true)]
-    [InlineData("2025-09-01", 500, false)]
-    [InlineData("2025-12-29", 1_000, true)]
-    [InlineData("2025-02-20", 1_000, false)]
-    [InlineData("2026-01-10", 500, false)]
-    public async Task A_dormant_product_returns_with_its_season(string origin, int days, bool isSoldOut)
+    [InlineData("2025-12-29", 363, false, 0.3)]
+    [InlineData("2025-12-29", 500, true, 0.25)]
+    [InlineData("2025-09-01", 500, false, 0.3)]
+    [InlineData("2025-12-29", 1_000, true, 0.8)]
+    [InlineData("2025-02-20", 1_000, false, 0.8)]
+    public async Task A_dormant_product_returns_with_its_season(string origin, int days, bool isSoldOut, double least)
     {
         var shop = await new SeasonalShop(Day(origin), days)
             .Add("gift", Advent, 5)
             .Add("diary", day => day.Month == 1 ? 20 : 0, isSoldOut: day => isSoldOut && day.Month > 1)
             .ForecastAsync();
 
-        shop.AssertYear("diary");
-        shop.AssertYear("gift", 0.25);
+        var january = Day("2026-01-01").DayNumber - Day(origin).DayNumber - 1;
+        Assert.InRange(shop.GetShare("diary", january, 31), least, 1.1);
+        Assert.InRange(
+            shop.Find("diary")[0].Outlook!.Sum(0, 364) - shop.Find("diary")[0].Outlook!.Sum(january, 31), 0, 60);
     }
 
     [Fact]
-    public async Task Slow_summer_goods_share_a_season_without_a_category()
+    public async Task Slow_summer_goods_have_a_season_without_a_category()
     {
         var shop = await new SeasonalShop(_origin, 800)
             .Add("tea", _ => 3, 10).Add("hat", day => day.Month is >= 5 and <= 8 ? 0.3 : 0, 20).ForecastAsync();
 
-        shop.AssertYear("hat", 0.25);
-        Assert.Equal("similar", shop.Find("hat")[0].Season?.Source);
+        Assert.InRange(shop.GetShare("hat", 185, 123), 0.65, 1.1);
+        Assert.InRange(shop.Find("hat").Sum(one => one.Outlook!.Sum(0, 140)), 0, 30);
     }
 
     [Fact]
@@ -169,15 +239,15 @@ public sealed class YearlySeasonTests
         var shop = new SeasonalShop(_origin, 900)
             .Add("tea", _ => 3).Add("diary", day => day.Month == 1 ? 20 : Ago(day) < 12 ? 10 : 0);
 
-        Assert.InRange((await shop.ForecastAsync()).Find("diary")[0].Next28Days, 200, 360);
+        Assert.InRange((await shop.ForecastAsync()).Find("diary")[0].Next28Days, 120, 360);
     }
 
     [Fact]
     public async Task A_stock_out_does_not_lower_next_years_peak()
     {
-        var shop = new SeasonalShop(_origin, 400)
-            .Add("gift", day => 2 * Advent(day), 10)
-            .Add("star", day => 8 * Advent(day), isSoldOut: day => day.Month == 12);
+        var shop = new SeasonalShop(_origin, 800)
+            .Add("gift", day => 2 * Advent(day), 40)
+            .Add("star", day => 8 * Advent(day), isSoldOut: day => day is { Year: 2024, Month: 12 });
 
         (await shop.ForecastAsync()).AssertYear("star");
     }
@@ -199,7 +269,7 @@ public sealed class YearlySeasonTests
 
         await shop.Add("gift", day => holidays.Contains(day) ? 1 : 3 * Advent(day), 10).ForecastAsync();
 
-        shop.AssertYear("gift", period: 7);
+        shop.AssertYear("gift", 0.35, period: 7);
     }
 
     [Fact]

@@ -1,3 +1,5 @@
+using System.Numerics.Tensors;
+using Ecom.Algorithms.Demand;
 using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Forecasts;
 
@@ -34,17 +36,34 @@ internal sealed record DemandOutcome(ShopProduct Product, DateOnly Origin, int E
     /// <summary>Whether the product had only just started to sell.</summary>
     public bool IsNew => Forecast is not null && End - Array.FindIndex(Product.Sales, units => units > 0) < NewDays;
 
-    public double GetDemand(int first, int days) => Product.Demand.Skip(End + first).Take(days).Sum();
+    public double GetDemand(int first, int days) =>
+        TensorPrimitives.Sum<double>(Product.Demand.AsSpan(End + first, days));
+
+    /// <summary>Returns whether it sold between a year before the origin and the end of a period.</summary>
+    public bool HasSales(int first, int days) =>
+        GetDemand(-Math.Min(End, Year), Math.Min(End, Year) + first + days) > 0;
 
     public double GetExpected(int first, int days) => Forecast?.Outlook!.Sum(first, days) ?? 0;
+
+    /// <summary>Returns the product's part of the shop's total.</summary>
+    public double GetExpected(int first, int days, ShopTotal shop) =>
+        Forecast?.Outlook!.Units.Skip(first).Take(days)
+            .Select((units, at) => units * shop.GetFactor(first + at)).Sum() ?? 0;
 
     public ScoredTotal GetTotal(int first, int days) => new(
         Product.Category, Forecast!.Outlook!.GetTotal(first, days), Forecast.TotalErrors ?? [], GetDemand(first, days));
 
     /// <summary>Returns the total that the mean of the last days in stock expects.</summary>
-    public double GetMean(int window, int first, int days) =>
-        Enumerable.Range(1, End).Select(back => Product.Sales[End - back]).OfType<double>().Take(window)
-            .DefaultIfEmpty().Average() * GetDaysOnSale(first, days);
+    public double GetMean(int window, int first, int days)
+    {
+        var (sum, count) = (0.0, 0);
+        for (var day = End - 1; day >= 0 && count < window; day--)
+        {
+            (sum, count) = Product.Sales[day] is { } sold ? (sum + sold, count + 1) : (sum, count);
+        }
+
+        return sum / Math.Max(1, count) * GetDaysOnSale(first, days);
+    }
 
     /// <summary>Returns the sales of the same days last year, or null if the product had not sold by then.</summary>
     public double? GetLastYear(int first, int days) => Product.Sales.Take(End + first - Year + 1).Any(sold => sold > 0)

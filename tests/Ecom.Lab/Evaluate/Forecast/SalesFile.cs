@@ -1,111 +1,129 @@
 using System.CommandLine;
-using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
+using Ecom.Cli.Commands;
 using Ecom.Forecasting.Prices.History;
+using Ecom.Import.Mappings;
+using Ecom.Import.Reading;
+using Ecom.Import.Sending;
 using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 
-/// <summary>Reads a shop's sales from a file, whose columns tell its format.</summary>
-internal static class SalesFile
+/// <summary>Reads a shop's exports through the importer, into the sales that forecasting would store.</summary>
+internal static partial class SalesFile
 {
-    public const string Formats = "Shopify's export of orders, order lines as in Online Retail, receipts with the "
-        + "columns Date, Transaction and Item, or daily totals with the columns item, store, day, units and price";
+    // In the sample of the M5 competition, a product is an item in one store.
+    private const string DailyTotals = """
+        {
+          "name": "daily-totals",
+          "holds": "orders",
+          "fields": {
+            "order": "item + store + day", "time": "day", "product": "item + store", "quantity": "units",
+            "price": "price"
+          }
+        }
+        """;
 
-    public static Option<int> Thin { get; } = new("--thin")
+    private static readonly JsonSerializerOptions _json =
+        new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
+
+    private static readonly Option<string[]> _sales = new("--sales")
+    {
+        Description =
+            "A shop's orders and products, in any files that an import reads. The default is a simulated shop.",
+        AllowMultipleArgumentsPerToken = true,
+    };
+
+    private static readonly Option<int> _thin = new("--thin")
     {
         Description = "With --sales: keeps every nth order and every nth product, to make a small shop of a large one.",
         DefaultValueFactory = _ => 1,
     };
 
-    /// <exception cref="SetupException">The file is missing, not in a format, or holds no sale.</exception>
-    public static ShopDemand Read(FileInfo file, int thin = 1)
-    {
-        bool Has(params string[] columns) => TableFile.Open(file.FullName).SelectMany(table => table.Head)
-            .Any(row => columns.All(column => row.Contains(column, StringComparer.OrdinalIgnoreCase)));
+    [GeneratedRegex(@"^(?<style>.+) - (.+ / )?(\d\d?([.,]5)?|X*[SL]|M|\dXL)( / .+)?$", RegexOptions.NonBacktracking)]
+    private static partial Regex SizedName { get; }
 
-        Line[] all = Has("store", "units") ? [.. ReadDailyTotals(file)]
-            : Has("Lineitem sku") ? [.. ReadShopify(file)]
-            : Has("Transaction", "Item") ? [.. ReadReceipts(file)]
-            : [.. ReadRetail(file)];
-        var (orders, kept) = (Sample(all.Select(line => line.Order), thin), Sample(all.Select(line => line.Id), thin));
-        Line[] lines =
-        [
-            .. all.Where(line => line.Units > 0 && orders.ContainsKey(line.Order) && kept.ContainsKey(line.Id))
-                .OrderBy(line => line.Day),
-        ];
-        var products = lines.ToLookup(line => line.Id);
+    /// <summary>Adds the options that name the files and say how they are read.</summary>
+    public static void AddTo(Command command)
+    {
+        command.Add(_sales);
+        command.Add(_thin);
+        ReadingOptions.AddTo(command);
+    }
+
+    public static bool IsGiven(ParseResult parsed) => parsed.GetValue(_sales) is [_, ..];
+
+    /// <exception cref="SetupException">A file cannot be read, or not without answers, or holds no sale.</exception>
+    public static ShopDemand Read(ParseResult parsed) =>
+        Read(parsed.GetRequiredValue(_sales), ReadingOptions.Get(parsed), parsed.GetValue(_thin));
+
+    /// <inheritdoc cref="Read(ParseResult)"/>
+    public static ShopDemand Read(string[] paths, ImportOptions options, int thin = 1)
+    {
+        var (reading, now) = (options.ToReadOptions(new("USD", "UTC")), TimeProvider.System.GetUtcNow());
+        using var reader = new HistoryReader(reading);
+        using var history = reader.Preview(
+            [.. paths.Select(ByteSource.FromFile)],
+            [.. options.ParseMappings([]), .. MappingFile.Parse(DailyTotals, nameof(DailyTotals))],
+            _ => { },
+            () => TimeSpan.Zero,
+            now);
+        reader.RequireAnswers();
+        if (ImportReport.Create("", history, "USD").Rejected is > 0 and var rejected)
+        {
+            Terminal.Write($"{rejected:N0} lines cannot be read. ./ecom import --dry-run lists them.");
+        }
+
+        var catalogue = history.Catalogue.ToJson(now, _ => true)
+            .Select(json => JsonSerializer.Deserialize<Product>(json.Span, _json)!)
+            .ToDictionary(product => product.ProductId);
+        Line[] all = [.. ReadLines(history, reading.Zone)];
+        var kept = Thin(all.Select(line => line.Id).Distinct(), thin).ToHashSet();
+        var lines = all.Where(line => line.Order % thin == 0 && kept.Contains(line.Id)).ToLookup(line => line.Id);
         return ShopDemand.From(
-            file.Name,
-            lines.Select(line => (line.Id, line.Day, line.Units)),
-            (product, _) => product with
-            {
-                Category = products[product.Id].First().Category,
-                Group = products[product.Id].First().Group,
-                Options = products[product.Id].First().Options,
-                Paid =
-                [
-                    .. products[product.Id].Where(line => line.Price > 0).Select(line =>
-                        new PricedLine(line.Day, orders[line.Order], (long)Math.Round(100 * line.Price), 0, false)),
-                ],
-            });
+            string.Join(", ", paths.Select(Path.GetFileName)),
+            lines.SelectMany(sold => sold).Select(line => (line.Id, line.Day, line.Units)),
+            (product, _) => Describe(product, catalogue.GetValueOrDefault(product.Id), lines[product.Id]));
     }
 
-    // Returns every nth of the distinct values, with its number.
-    private static Dictionary<string, int> Sample(IEnumerable<string> values, int every) => every < 1
-        ? throw new SetupException($"{Thin.Name} must be at least 1.")
-        : values.Distinct().Index().Where(one => one.Index % every == 0)
-            .ToDictionary(one => one.Item, one => one.Index);
-
-    private static IEnumerable<Line> ReadRetail(FileInfo file) =>
-        from line in OnlineRetailFile.Read(file.FullName).Distinct()
-        where line.IsSale
-        let day = DateOnly.FromDateTime(line.InvoiceDate)
-        select new Line(line.InvoiceNo, line.StockCode, day, line.Quantity, (double)line.UnitPrice);
-
-    // Each row is an order of its own, as after an import. The item FOODS_3_090 is in the category FOODS_3.
-    private static IEnumerable<Line> ReadDailyTotals(FileInfo file) =>
-        from row in SeriesFile.Columns(file, ["item", "store", "day"], ["units", "price"])
-        let item = row.Texts[0]
-        let day = ToDay(file, row.Line, row.Texts[2], "yyyy-MM-dd")
-        select new Line($"{row.Line}", $"{item} {row.Texts[1]}", day, (int)Math.Round(row.Numbers[0]), row.Numbers[1])
-        {
-            Category = item.LastIndexOf('_') is > 0 and var end ? item[..end] : null,
-        };
-
-    // A variant is named as in "Oxford shirt - Blue / M".
-    private static IEnumerable<Line> ReadShopify(FileInfo file) =>
-        from row in SeriesFile.Columns(
-            file, ["Name", "Created at", "Lineitem sku", "Lineitem name"], ["Lineitem quantity", "Lineitem price"])
-        let name = row.Texts[3]
-        let end = name.LastIndexOf(" - ", StringComparison.Ordinal)
-        let day = ToDay(file, row.Line, row.Texts[1].Split(' ')[0], "yyyy-MM-dd")
-        let id = row.Texts[2] is "" ? name : row.Texts[2]
-        select new Line(row.Texts[0], id, day, (int)row.Numbers[0], row.Numbers[1])
-        {
-            Group = end < 0 ? null : name[..end],
-            Options = end < 0 ? null : name[(end + 3)..].Split(" / ").Reverse().Index()
-                .ToDictionary(option => $"option {option.Index}", option => option.Item),
-        };
-
-    // A row is one piece, and has no price.
-    private static IEnumerable<Line> ReadReceipts(FileInfo file) =>
-        from row in SeriesFile.Columns(file, ["Transaction", "Item", "Date"], [])
-        group row by (Order: row.Texts[0], Id: row.Texts[1], Day: ToDay(file, row.Line, row.Texts[2], "dd-MM-yyyy"))
-        into pieces
-        select new Line(pieces.Key.Order, pieces.Key.Id, pieces.Key.Day, pieces.Count(), Price: 0);
-
-    private static DateOnly ToDay(FileInfo file, int line, string text, string format) =>
-        DateOnly.TryParseExact(text.Trim(), format, CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
-            ? day
-            : throw new SetupException($"{file.Name} line {line}: write the day as "
-                + $"{new DateOnly(2011, 12, 31).ToString(format, CultureInfo.InvariantCulture)}.");
-
-    private sealed record Line(string Order, string Id, DateOnly Day, int Units, double Price)
+    private static ShopProduct Describe(ShopProduct product, Product? listed, IEnumerable<Line> lines) => product with
     {
-        public string? Category { get; init; }
+        Category = listed?.Category,
+        Group = listed?.Group,
+        Options = listed?.Options,
+        Style = SizedName.Match(listed?.Name ?? "") is { Success: true } name ? name.Groups["style"].Value : null,
+        Paid =
+        [
+            .. lines.Where(line => line.Price > 0).Select(line =>
+                new PricedLine(line.Day, line.Order, (long)Math.Round(100 * line.Price), 0, false)),
+        ],
+    };
 
-        public string? Group { get; init; }
+    // As in the service, an order has one line of each product, and charges and gift cards are no goods.
+    private static IEnumerable<Line> ReadLines(History history, TimeZoneInfo zone) =>
+        from order in history.Events
+            .Select(one => (one.At, Sent: JsonSerializer.Deserialize<Event>(one.Json.Span, _json)!))
+            .Where(one => one.Sent.Name == "Order Completed").Index()
+        let day = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(order.Item.At, zone).DateTime)
+        from lines in order.Item.Sent.Properties!.Products!.Where(line => line.Kind is null)
+            .GroupBy(line => line.ProductId!)
+        select new Line(
+            order.Index, lines.Key, day, (int)Math.Ceiling(lines.Sum(line => line.Quantity)), lines.First().Price);
 
-        public Dictionary<string, string>? Options { get; init; }
-    }
+    private static IEnumerable<string> Thin(IEnumerable<string> values, int every) => every < 1
+        ? throw new SetupException($"{_thin.Name} must be at least 1.")
+        : values.Where((_, at) => at % every == 0);
+
+    private sealed record Line(int Order, string Id, DateOnly Day, int Units, double Price);
+
+    private sealed record Product(
+        string ProductId, string? Name, string? Category, string? Group, Dictionary<string, string>? Options);
+
+    private sealed record Event([property: JsonPropertyName("event")] string? Name, Order? Properties);
+
+    private sealed record Order(OrderLine[]? Products);
+
+    private sealed record OrderLine(string? ProductId, double Quantity, double Price, string? Kind);
 }

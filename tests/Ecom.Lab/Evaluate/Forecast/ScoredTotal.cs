@@ -15,34 +15,29 @@ internal sealed record ScoredTotal(string? Category, TotalForecast Forecast, dou
     /// <summary>
     /// Shares of the totals within their 80 % and 95 % intervals, added up as the forecasting service does.
     /// </summary>
-    /// <param name="origins">The products forecast at each origin.</param>
-    public static (double In80, double In95) Coverage(IEnumerable<IEnumerable<ScoredTotal>> origins)
+    /// <param name="products">The products forecast at one origin.</param>
+    public static (double In80, double In95) Coverage(IEnumerable<ScoredTotal> products)
     {
-        var (all, in80, in95) = (0.0, 0, 0);
-        foreach (var origin in origins)
+        var (totals, correlation) = (products.ToLookup(product => product.Category ?? ""), new ErrorCorrelation());
+        foreach (var product in totals.SelectMany(total => total))
         {
-            var totals = origin.ToLookup(product => product.Category ?? "");
-            var correlation = new ErrorCorrelation();
-            foreach (var product in totals.SelectMany(total => total))
-            {
-                correlation.Add(product.Category ?? "", product.Errors);
-            }
-
-            foreach (var total in totals)
-            {
-                double[] deviations = [.. total.Select(one => (one.Forecast.High80 - one.Forecast.Low80) / Width)];
-                var forecast = ErrorCorrelation.ComputeTotal(
-                    total.Sum(one => one.Forecast.Expected),
-                    deviations.Sum(),
-                    deviations.Sum(deviation => deviation * deviation),
-                    correlation.Fit());
-                var sold = total.Sum(one => one.Sold);
-                all++;
-                in80 += sold >= forecast.Low80 && sold <= forecast.High80 ? 1 : 0;
-                in95 += sold >= forecast.Low95 && sold <= forecast.High95 ? 1 : 0;
-            }
+            correlation.Add(product.Category ?? "", product.Errors);
         }
 
-        return (in80 / all, in95 / all);
+        var (shared, in80, in95) = (correlation.Fit(), 0.0, 0.0);
+        foreach (var total in totals)
+        {
+            double[] deviations = [.. total.Select(one => (one.Forecast.High80 - one.Forecast.Low80) / Width)];
+            var forecast = ErrorCorrelation.ComputeTotal(
+                total.Sum(one => one.Forecast.Expected),
+                deviations.Sum(),
+                deviations.Sum(deviation => deviation * deviation),
+                shared);
+            var sold = total.Sum(one => one.Sold);
+            in80 += sold >= forecast.Low80 && sold <= forecast.High80 ? 1 : 0;
+            in95 += sold >= forecast.Low95 && sold <= forecast.High95 ? 1 : 0;
+        }
+
+        return (in80 / totals.Count, in95 / totals.Count);
     }
 }

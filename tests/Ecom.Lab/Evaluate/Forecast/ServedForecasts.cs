@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Demand;
 using Ecom.Api.Forecasting;
 using Ecom.Forecasting;
 using Ecom.Forecasting.Demand;
@@ -27,6 +28,9 @@ internal sealed class ServedForecasts(ShopDemand shop, int threads, Cancellation
     /// <summary>The models of the last forecast.</summary>
     public SharedModels Known { get; private set; } = SharedModels.None;
 
+    /// <summary>The forecast of the whole shop that came with the last one.</summary>
+    public ShopTotal Total { get; private set; } = new([], null);
+
     /// <summary>Learns from all products and forecasts them, as a run does.</summary>
     /// <param name="days">The number of days that are known.</param>
     /// <returns>The forecasts in the order of the shop's products, with null where there is none.</returns>
@@ -39,11 +43,17 @@ internal sealed class ServedForecasts(ShopDemand shop, int threads, Cancellation
 
         // Without a catalogue, a product is unknown until its first order.
         var listed = products.Where(one => one is not { Sales.Days: [], Prices.Changes: [], Launch: null });
-        ProductHistory[][] groups = [.. AssortmentForecaster.Divide(listed).Where(active.Contains)];
+        ProductHistory[][] all =
+        [
+            .. from members in AssortmentForecaster.Divide(listed)
+               let isGone = !active.Contains(members)
+               select Array.ConvertAll(members, one => one with { IsGone = isGone }),
+        ];
         var known = await SharedModels.LearnAsync(
-            groups.SelectMany(group => group).ToAsyncEnumerable, shopDays, origin, _options, cancellation);
-        Known = known;
-        var forecasts = groups.AsParallel().WithDegreeOfParallelism(Math.Min(threads, MaxThreads))
+            all.SelectMany(group => group).ToAsyncEnumerable, shopDays, origin, _options, cancellation);
+        (Known, Total) = (known, known.GetTotal(shopDays));
+        var forecasts = all.Where(group => !group[0].IsGone).AsParallel()
+            .WithDegreeOfParallelism(Math.Min(threads, MaxThreads))
             .WithCancellation(cancellation)
             .SelectMany(group => new AssortmentForecaster(_forecaster).Forecast(group, shopDays, known, origin, now))
             .ToDictionary(forecast => forecast.ProductId);
@@ -61,7 +71,12 @@ internal sealed class ServedForecasts(ShopDemand shop, int threads, Cancellation
         var groups = histories.ToLookup(product => product.Group ?? product.Sales.ProductId);
         return (
             [.. histories.Zip(shop.Products, (history, product) => history with { Launch = ToPlan(product.Launch) })],
-            new ShopDays(lines, calendar) { UsualUnits = stored.UsualUnits, Events = new(shop.Events) });
+            new ShopDays(lines, calendar)
+            {
+                UsualUnits = stored.UsualUnits,
+                Events = new(shop.Events),
+                Bases = new(shop.Bases),
+            });
 
         LaunchPlan? ToPlan(Launch? launch) => launch is null ? null : new(launch, [.. groups[launch.SourceId ?? ""]]);
 

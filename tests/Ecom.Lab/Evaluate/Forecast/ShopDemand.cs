@@ -20,6 +20,9 @@ internal sealed record ShopDemand(string Name, DateOnly FirstDay, int Days, IRea
     /// <summary>The events and holidays, which are entered in advance.</summary>
     public IReadOnlyList<SalesEvent> Events { get; init; } = [];
 
+    /// <summary>The choices between Ecom's forecast and recent sales.</summary>
+    public IReadOnlyList<ForecastBasis> Bases { get; init; } = [];
+
     /// <summary>Returns the shop that <c>./ecom demo</c> simulates, up to the day before an end date.</summary>
     public static ShopDemand FromSimulation(ShopOptions options, DateOnly end)
     {

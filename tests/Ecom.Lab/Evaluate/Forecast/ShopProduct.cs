@@ -15,6 +15,9 @@ internal sealed record ShopProduct(string Id, (int Day, int Units)[] Lines, doub
 
     public string? Group { get; init; }
 
+    /// <summary>The name that it shares with its other sizes, or null. It serves only to add up errors.</summary>
+    public string? Style { get; init; }
+
     public IReadOnlyDictionary<string, string>? Options { get; init; }
 
     /// <summary>The catalogue's prices, oldest first.</summary>

@@ -44,10 +44,11 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
             rows.Add(ToRow("ignoring returns", await replay.RunAsync(new ProposalBuyer(threads, cancellation)), meter));
         }
 
-        await AddBaselineAsync("mean of 56 days", fromLastYear: false);
+        await AddBaselineAsync("mean of 28 days", meanDays: 28);
+        await AddBaselineAsync("mean of 56 days", meanDays: 56);
         if (start >= SpreadsheetBuyer.YearDays)
         {
-            await AddBaselineAsync("same weeks last year", fromLastYear: true);
+            await AddBaselineAsync("same weeks last year", meanDays: null);
         }
 
         var title = $"{shop.Name}, last {days} days, {products.Length:N0} products, lead time {policy.LeadTime} days, "
@@ -55,7 +56,7 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
         return new EvaluationResult(title, Served, rows) { Use = "what the service does" };
 
         // A baseline gets the rule and the multiple that are best in hindsight.
-        async Task AddBaselineAsync(string name, bool fromLastYear)
+        async Task AddBaselineAsync(string name, int? meanDays)
         {
             var (watch, results) = (new Meter(), new List<ReplayResult>());
 
@@ -64,7 +65,7 @@ internal sealed class ReplayEvaluation(int days, StockPolicyOptions policy, int 
             {
                 cancellation.ThrowIfCancellationRequested();
                 results.Add(await ReachAsync(served.FillRate, factor => replay.RunAsync(new SpreadsheetBuyer(
-                    policy, fromLastYear, (expected, variance) => factor * Math.Max(min, rule(expected, variance))))));
+                    policy, meanDays, (expected, variance) => factor * Math.Max(min, rule(expected, variance))))));
             }
 
             rows.Add(ToRow(name, results.MinBy(one => (one.FillRate < served.FillRate, one.MeanStock))!, watch));

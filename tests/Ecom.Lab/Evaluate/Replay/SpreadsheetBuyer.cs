@@ -6,14 +6,12 @@ namespace Ecom.Lab.Evaluate.Replay;
 /// <summary>Orders up to a level when the stock on hand and on order falls to the reorder point.</summary>
 /// <remarks>Like the service, it knows the first and last days of sale, and which product replaces which.</remarks>
 /// <param name="policy">The lead time, review period and cover.</param>
-/// <param name="fromLastYear">Whether to expect the sales of the same weeks last year, or the mean of 56 days.</param>
+/// <param name="meanDays">The days whose mean it expects, or null to expect the same weeks of last year.</param>
 /// <param name="getSafetyStock">Returns the safety stock, given the expected demand and its variance.</param>
 internal sealed class SpreadsheetBuyer(
-    StockPolicyOptions policy, bool fromLastYear, Func<double, double, double> getSafetyStock) : IBuyer
+    StockPolicyOptions policy, int? meanDays, Func<double, double, double> getSafetyStock) : IBuyer
 {
     public const int YearDays = 364;
-
-    private const int MeanDays = 56;
 
     private StockPolicy[] _levels = [];
     private int[] _lastOrderDays = [];
@@ -52,21 +50,21 @@ internal sealed class SpreadsheetBuyer(
         }
 
         ShopProduct[] sources = predecessors is [] ? [product] : predecessors;
-        var recent = GetRecentSales(product, day);
-        var mean = recent.Average();
+        var recent = meanDays is { } days ? GetRecentSales(product, day, days) : null;
+        var mean = recent?.Average();
         double[] demand = [.. Enumerable.Range(first, end - first).Select(coming =>
-            fromLastYear ? sources.Average(source => source.Sales[coming - YearDays] ?? 0) : mean)];
+            mean ?? sources.Average(source => source.Sales[coming - YearDays] ?? 0))];
         var expected = demand.Take(reviewed - first).Sum();
-        var sample = fromLastYear ? demand : recent;
+        var sample = recent ?? demand;
         var variance = Math.Max(0, sample.Average(units => units * units) - Math.Pow(sample.Average(), 2));
         var safety = getSafetyStock(expected, variance * Math.Min(demand.Length, policy.ProtectionPeriods));
         return new StockPolicy(safety, expected + safety, demand.Sum() + safety);
     }
 
     // Days without stock do not count.
-    private static double[] GetRecentSales(ShopProduct product, int day) =>
+    private static double[] GetRecentSales(ShopProduct product, int day, int days) =>
     [
         .. Enumerable.Range(1, day).Select(back => product.Sales[day - back]).Where(units => units is not null)
-            .Take(MeanDays).Select(units => units!.Value).DefaultIfEmpty(),
+            .Take(days).Select(units => units!.Value).DefaultIfEmpty(),
     ];
 }

@@ -11,8 +11,8 @@ public sealed class DemandMethodsTests
 
     [Fact]
     public void A_products_own_past_does_not_choose_its_method() => Assert.Equal(
-        ["mean"],
-        _config.Plan(Product(200, day => _week[day % 7] + day), null).Selected.Backtests.Select(one => one.Method));
+        ["recent-rate", "mean"],
+        Plan(Product(200, day => _week[day % 7] + day)).Selected.Backtests.Select(one => one.Method));
 
     [Fact]
     public void A_smoothing_variant_that_could_not_be_fitted_does_not_win_on_later_days()
@@ -20,7 +20,7 @@ public sealed class DemandMethodsTests
         var dice = new Random(1);
         double[] back = [.. Enumerable.Range(0, 730).Select(day => dice.Next(3, 12) * (day % 7 == 6 ? 2.0 : 1))];
 
-        var plan = _config.Plan(Product(730, day => back[^(day + 1)]), null, method: "ets");
+        var plan = Plan(Product(730, day => back[^(day + 1)]), "ets");
 
         // Seven per day, and twice as many on one weekday.
         Assert.Equal(224, plan.Outlook.Sum(0, 28), 12.0);
@@ -40,7 +40,7 @@ public sealed class DemandMethodsTests
 
         Assert.All(methods, method => Assert.Equal(
             method.Forecast(product.Units, 28),
-            _config.Plan(product, null, method: method.Name).Selected.Forecast.Point));
+            Plan(product, method.Name).Selected.Forecast.Point));
     }
 
     [Theory]
@@ -51,9 +51,8 @@ public sealed class DemandMethodsTests
     [Trait("Category", "Slow")]
     public void A_rarely_refitted_method_keeps_weekdays_and_uses_no_later_data(string name)
     {
-        double[] FirstErrors(double later) => _config
-            .Plan(Product(150, day => day < 95 ? _week[day % 7] : later * day), null, method: name)
-            .Selected.Winner.Errors[0];
+        double[] FirstErrors(double later) =>
+            Plan(Product(150, day => day < 95 ? _week[day % 7] : later * day), name).Selected.Winner.Errors[0];
 
         // The first origin is day 67, and its four weeks end with day 94.
         Assert.Equal(FirstErrors(0), FirstErrors(9));
@@ -63,9 +62,9 @@ public sealed class DemandMethodsTests
     [Fact]
     public void Every_name_gives_a_plan_on_any_series() =>
         ForecasterConformanceTests.Demand.Where(units => units.Length > 0).Sample(
-            units => Assert.All(DemandMethods.Names.Skip(3), name =>
+            units => Assert.All(DemandMethods.Names.Skip(2), name =>
             {
-                var plan = _config.Plan(Product(units.Length, day => units[day]), null, method: name);
+                var plan = Plan(Product(units.Length, day => units[day]), name);
                 Assert.Equal(name, plan.Selected.Winner.Method);
                 Assert.True(double.IsFinite(plan.Outlook.GetTotal(0, 28).High95), name);
             }),
@@ -84,11 +83,17 @@ public sealed class DemandMethodsTests
     {
         double[] factors = [factor, .. Enumerable.Repeat(1.0, 27)];
 
-        var plan = _config.Plan(Product(90, _ => 4), null, factors, today: new SalesSoFar(units, orders));
+        var plan = _config.Plan(
+            Product(90, _ => 4), new([.. factors.Select(_ => 4.0)], factors), today: new SalesSoFar(units, orders));
 
         Assert.Equal(4 + rise, plan.Selected.Forecast.Point[1], 1e-9);
         Assert.Equal(rise > 0, plan.IsRaised);
     }
+
+    private static DemandPlan Plan(DemandHistory product, string? method = null) => _config.Plan(
+        product,
+        new(new double[28], [.. Enumerable.Repeat(1.0, 28)]),
+        method is null ? null : _config.FindMethod(method, product));
 
     private static DemandHistory Product(int days, Func<int, double> unitsOn, int shopLines = 10)
     {

@@ -8,6 +8,7 @@ namespace Ecom.UnitTests.Algorithms.Forecasting;
 public sealed class DemandModelTrainerTests
 {
     private const string Trees = "boosted-mean";
+    private const string Shares = "shop-share";
     private const int Products = 650;
     private const int Days = 220;
     private const int Horizon = 28;
@@ -48,9 +49,9 @@ public sealed class DemandModelTrainerTests
     [Fact]
     public void Too_few_products_train_no_trees_and_even_fewer_no_shares()
     {
-        Assert.Equal("shop-share", Learn(_products[..100]).GetForecaster(Known(_products[0]), Trees)!.Name);
-        Assert.Null(Learn(_products[..19]).GetForecaster(Known(_products[0])));
-        Assert.Null(_model.GetForecaster(Known(new double[41 + Horizon])));
+        Assert.Null(Learn(_products[..100]).GetForecaster(Known(_products[0]), Trees));
+        Assert.Null(Learn(_products[..19]).GetForecaster(Known(_products[0]), Shares));
+        Assert.Null(_model.GetForecaster(Known(new double[41 + Horizon]), Shares));
     }
 
     [Fact]
@@ -61,19 +62,8 @@ public sealed class DemandModelTrainerTests
 
         Assert.Equal(
             brief.Forecast(product.Units, Horizon).Sum(),
-            Learn(_products[..100]).GetForecaster(product)!.Forecast(product.Units, Horizon).Sum(),
+            Learn(_products[..100]).GetForecaster(product, Shares)!.Forecast(product.Units, Horizon).Sum(),
             9);
-    }
-
-    [Fact]
-    public void A_new_product_is_forecast_from_how_others_began()
-    {
-        double[][] begun = [.. _products[..20].Select(units => units[^100..])];
-
-        var learnt = Learn([.. _products, .. begun]);
-
-        Assert.Equal("new-product", learnt.GetForecaster(Known(new double[41 + Horizon]))!.Name);
-        Assert.Equal("shop-share", learnt.GetForecaster(Known(new double[42 + Horizon]))!.Name);
     }
 
     [Fact]
@@ -82,10 +72,7 @@ public sealed class DemandModelTrainerTests
         double[][] steady =
             [.. Enumerable.Range(1, Products).Select(units => Enumerable.Repeat(1.0 * units, Days).ToArray())];
 
-        var learnt = Learn(steady).GetForecaster(Known(steady[2]), Trees)!;
-
-        Assert.Equal("shop-share", learnt.Name);
-        Assert.Equal(84, learnt.Forecast(Known(steady[2]).Units, Horizon).Sum(), 9);
+        Assert.Null(Learn(steady).GetForecaster(Known(steady[2]), Trees));
     }
 
     [Fact]
@@ -105,7 +92,8 @@ public sealed class DemandModelTrainerTests
             var model = learning.Fit(EvaluatedDays);
             return sales.Sum(
                 one => Math.Abs(
-                    one.Expected - model.GetForecaster(seen(one.Sold))!.Forecast(one.Sold.Units, Horizon).Sum()));
+                    one.Expected
+                    - model.GetForecaster(seen(one.Sold), Shares)!.Forecast(one.Sold.Units, Horizon).Sum()));
         }
 
         var (known, unknown) = (Error(sold => sold), Error(sold => sold with { Orders = sold.Units }));

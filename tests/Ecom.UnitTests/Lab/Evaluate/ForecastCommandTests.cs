@@ -39,6 +39,24 @@ public sealed class ForecastCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Every_second_week_is_shown_beside_the_better_mean()
+    {
+        var lines = Enumerable.Range(0, 140).Select(day =>
+            $"{day},10001,tea,{(day < 70 ? 2 : 4)},{new DateOnly(2025, 1, 1).AddDays(day):O},2.5,17850,UK\n");
+
+        await EvaluateAsync("--sales", Write("sales.csv", Header + string.Concat(lines)));
+
+        var dates = JsonElement.Parse(await File.ReadAllTextAsync(Path.Combine(_directory, "result.json")))
+            .GetProperty("dates").EnumerateArray().ToArray();
+        Assert.Equal(
+            ["2025-02-25", "2025-03-11", "2025-03-25", "2025-04-08", "2025-04-22"],
+            dates.Select(date => date.GetProperty("date").GetString()));
+        Assert.Equal(
+            [0.333, 0.5, 0.25, 0, 0], dates.Select(date => Math.Round(date.GetProperty("plainError").GetDouble(), 3)));
+        Assert.Equal(0.5, dates[1].GetProperty("error").GetDouble(), 9);
+    }
+
+    [Fact]
     public async Task A_file_cannot_be_scaled()
     {
         var rejected = await Assert.ThrowsAsync<SetupException>(

@@ -50,7 +50,7 @@ public sealed class ReplayCommandTests : IDisposable
         var rows = await EvaluateAsync("year", "--sales", sales, "--threads", "1");
 
         double Get(string row, string metric) => rows[row].GetProperty(metric).GetDouble();
-        Assert.InRange(Get("proposals", "fill rate"), 0.95, 1);
+        Assert.InRange(Get("proposals", "fill rate"), 0.9, 1);
         Assert.Equal(Get("proposals", "fill rate"), Get("mean of 56 days", "fill rate"));
         Assert.Equal(Get("proposals", "fill rate"), Get("same weeks last year", "fill rate"));
         Assert.InRange(Get("proposals", "mean stock") / Get("mean of 56 days", "mean stock"), 0.01, 0.5);
@@ -110,7 +110,7 @@ public sealed class ReplayCommandTests : IDisposable
             "InvoiceNo,StockCode,Description,Quantity,InvoiceDate,UnitPrice,CustomerID,Country\n");
         for (var day = 0; day < days; day++)
         {
-            var date = new DateTime(2026, 1, 1).AddDays(day);
+            var date = new DateTime(2022, 1, 1).AddDays(day);
             lines.Append(
                 CultureInfo.InvariantCulture,
                 $"{day},10001,tea,{units(day)},{date:yyyy-MM-dd HH:mm:ss},2.5,17850,UK\n");

@@ -1,10 +1,10 @@
-namespace Ecom.Algorithms.Forecasting;
+namespace Ecom.Algorithms.Demand;
 
 /// <summary>A recent change in a product's sales that chance does not explain.</summary>
 /// <param name="Kind">What happened.</param>
-/// <param name="FirstDay">The first day, or null if the history has no dates.</param>
+/// <param name="FirstDay">The first day.</param>
 /// <param name="Days">The number of days that it has lasted.</param>
-public sealed record DemandChange(DemandChangeKind Kind, DateOnly? FirstDay, int Days)
+public sealed record DemandChange(DemandChangeKind Kind, DateOnly FirstDay, int Days)
 {
     /// <summary>The daily units sold since a rise or fall.</summary>
     public double Sold { get; init; }

@@ -1,41 +1,69 @@
-namespace Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Seasons;
+using static Ecom.Algorithms.Seasons.Tallies;
+
+namespace Ecom.Algorithms.Demand;
 
 /// <summary>Finds the most likely recent change of a product's level.</summary>
 /// <remarks>
-/// This is a likelihood-ratio test for one change point (Hinkley 1970), scaled by the dispersion of days or weeks,
-/// whichever is larger (quasi-likelihood, Wedderburn 1974).
+/// This is a likelihood-ratio test for one change point (Hinkley 1970), scaled by the dispersion of the year
+/// or of the weeks around the change, whichever is larger (quasi-likelihood, Wedderburn 1974).
 /// </remarks>
 internal sealed class LevelShiftSearch
 {
-    private const int Week = 7;
     private const int MaxDays = 168;
     private const int MinDaysBefore = 14;
     private const int MaxDaysBefore = 56;
     private const double MinRatio = 1.3;
 
-    // Running totals, from the latest day backwards.
+    // Fewer units are never enough evidence.
+    private const double MinUnits = 10;
+
+    // Running totals of the days in stock, from the latest backwards.
     private readonly double[] _units;
     private readonly double[] _exposure;
 
-    public LevelShiftSearch(DemandHistory product, bool[] closed)
+    private LevelShiftSearch(Tally[] days, List<int> latest, Func<int, double> season)
     {
-        var (length, weekdays) = (product.Units.Length, DemandPlanner.Mean.ApplySeason(1, product.Units, Week));
-        var open = ClosedWeekdays.GetFactors(closed, weekdays, length);
-        (_units, _exposure) = (new double[length + 1], new double[length + 1]);
-        for (var ago = 0; ago < length; ago++)
+        var shares = days.GetWeekdays(latest[^1], days.Length);
+        (_units, _exposure) = (new double[latest.Count + 1], new double[latest.Count + 1]);
+        foreach (var (ago, day) in latest.Index())
         {
-            var (factor, weekday) = (product.FactorOn(length - 1 - ago), Week - 1 - (ago % Week));
-            _units[ago + 1] = _units[ago] + (factor * product.Units[length - 1 - ago]);
-            _exposure[ago + 1] = _exposure[ago] + (factor * weekdays[weekday] * open[weekday]);
+            _units[ago + 1] = _units[ago] + days[day].Units;
+            _exposure[ago + 1] = _exposure[ago] + (days[day].Exposure * shares[day % Week] * season(day));
         }
     }
 
     /// <summary>Returns the shift, or null if chance explains the latest sales.</summary>
-    public LevelShift? Find(double dailyDispersion)
+    /// <param name="days">The sales.</param>
+    /// <param name="season">Returns the season's index on a day. A quiet day out of season does not count.</param>
+    /// <param name="dispersion">The usual variance per unit.</param>
+    public static LevelShift? Find(Tally[] days, Func<int, double> season, double dispersion)
     {
-        var best = Enumerable.Range(Week, MaxDays - Week + 1).TakeWhile(days => days + MinDaysBefore < _units.Length)
-            .Select(Split).Where(IsStep).MaxBy(shift => shift.Deviance);
-        if (best is null)
+        var (latest, units) = (new List<int>(MaxDays + MaxDaysBefore), 0.0);
+        for (var day = days.Length - 1; day >= 0 && latest.Count < MaxDays + MaxDaysBefore; day--)
+        {
+            if (days[day].Units > 0 || (days[day].IsObserved && season(day) > SalesLevels.MinIndex))
+            {
+                latest.Add(day);
+                units += days[day].Units;
+            }
+        }
+
+        return units >= MinUnits * dispersion
+            && new LevelShiftSearch(days, latest, season).Find(dispersion) is { } shift
+            ? shift with { FirstDay = latest[shift.Days - 1] }
+            : null;
+    }
+
+    private LevelShift? Find(double dispersion)
+    {
+        var best = default(LevelShift);
+        for (var days = Week; days <= MaxDays && days + MinDaysBefore < _units.Length; days++)
+        {
+            best = Split(days) is var shift && shift.Deviance > best.Deviance && IsStep(shift) ? shift : best;
+        }
+
+        if (best.Days == 0)
         {
             return null;
         }
@@ -43,7 +71,7 @@ internal sealed class LevelShiftSearch
         // The weeks before a fall may hold the start of a peak, which is not noise.
         var weekly = GetWeeklyChanges(best.Days, GetStart(best.Days)).OrderDescending().Skip(best.IsRise ? 0 : 2)
             .Concat(GetWeeklyChanges(0, best.Days)).DefaultIfEmpty().Average();
-        best = best with { Dispersion = Math.Max(1, Math.Max(dailyDispersion, weekly)) };
+        best = best with { Dispersion = Math.Max(dispersion, weekly) };
         return best.Strength > 1 ? best : null;
     }
 
