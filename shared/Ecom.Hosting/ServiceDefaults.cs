@@ -64,8 +64,8 @@ public static class ServiceDefaults
     /// Also adds the middleware for problem details, keys, rate limits and body limits.
     /// </summary>
     /// <remarks>
-    /// Every endpoint requires a key unless it opts out, and <c>RequireScope</c> declares its scopes. A GET endpoint
-    /// rejects undeclared query parameters unless it uses
+    /// Every endpoint requires a key unless it opts out, and <c>RequireScope</c> declares its scopes. A GET, PUT or
+    /// DELETE rejects undeclared query parameters unless it uses
     /// <see cref="QueryParameterExtensions.IgnoreUnknownParameters"/>.
     /// </remarks>
     /// <param name="app">The service.</param>

@@ -85,9 +85,20 @@ internal static class ForecastBasisEndpoints
         return TypedResults.Ok(choice);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> DeleteForecastBasis(
-        ForecastBasisStore store, RunStore runs, string? productId, string? category, CancellationToken cancellation)
+    private static async Task<Results<NoContent, ValidationProblem, ProblemHttpResult>> DeleteForecastBasis(
+        ForecastBasisStore store,
+        RunStore runs,
+        HttpContext http,
+        string? productId,
+        string? category,
+        CancellationToken cancellation)
     {
+        // Ignoring a body that names a product would remove the choice for the whole shop.
+        if ((productId, category) is (not null, not null) || http.Request.ContentLength > 0)
+        {
+            return ApiErrors.Invalid("productId", "Name a product or a category, not both, and do so in the query.");
+        }
+
         // A product may have joined its group after the choice.
         category = CategoryPath.CleanFilter(category?.Trim());
         if (!await store.DeleteAsync(productId, category, cancellation) && (productId is null

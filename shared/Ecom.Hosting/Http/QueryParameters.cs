@@ -9,31 +9,33 @@ using Microsoft.AspNetCore.Routing;
 namespace Ecom.Hosting.Http;
 
 /// <summary>
-/// Rejects a GET request with a query parameter that its endpoint does not declare. Ignoring a misspelt filter would
-/// return all rows as if they matched.
+/// Rejects a GET, PUT or DELETE with a query parameter that its endpoint does not declare. Ignoring a misspelt filter
+/// would return all rows as if they matched, or change more than was meant.
 /// </summary>
 /// <param name="next">The next middleware.</param>
 /// <param name="endpoints">The service's endpoints, with the parameters listed in its OpenAPI document.</param>
 internal sealed class QueryParameters(RequestDelegate next, IApiDescriptionGroupCollectionProvider endpoints)
 {
-    // A lookup by id alone returns the same result for any query, so those endpoints are not checked.
+    // A request by id alone has the same effect with any query, so those endpoints are not checked.
     private readonly Lazy<FrozenDictionary<string, string[]>> _known = new(() => endpoints.ApiDescriptionGroups.Items
         .SelectMany(group => group.Items)
-        .Where(endpoint => endpoint.HttpMethod == HttpMethods.Get)
-        .Select(endpoint => (Path: $"/{endpoint.RelativePath}", Parameters: endpoint.ParameterDescriptions
-            .Where(parameter => parameter.Source == BindingSource.Query)
-            .Select(parameter => parameter.Name)
-            .ToArray()))
-        .Where(endpoint => endpoint.Parameters.Length > 0 || !endpoint.Path.EndsWith('}'))
-        .ToFrozenDictionary(endpoint => endpoint.Path, endpoint => endpoint.Parameters));
+        .Where(endpoint => endpoint.HttpMethod is "GET" or "PUT" or "DELETE")
+        .Select(endpoint => (
+            Route: $"{endpoint.HttpMethod} {endpoint.RelativePath}",
+            Parameters: endpoint.ParameterDescriptions
+                .Where(parameter => parameter.Source == BindingSource.Query)
+                .Select(parameter => parameter.Name)
+                .ToArray()))
+        .Where(endpoint => endpoint.Parameters.Length > 0 || !endpoint.Route.EndsWith('}'))
+        .ToFrozenDictionary(endpoint => endpoint.Route, endpoint => endpoint.Parameters));
 
     public Task InvokeAsync(HttpContext context)
     {
         if (!context.Request.QueryString.HasValue
-            || !HttpMethods.IsGet(context.Request.Method)
             || context.GetEndpoint() is not RouteEndpoint endpoint
             || endpoint.Metadata.GetMetadata<AnyQueryParameter>() is not null
-            || !_known.Value.TryGetValue($"/{endpoint.RoutePattern.RawText?.TrimStart('/')}", out var known))
+            || !_known.Value.TryGetValue(
+                $"{context.Request.Method} {endpoint.RoutePattern.RawText?.TrimStart('/')}", out var known))
         {
             return next(context);
         }

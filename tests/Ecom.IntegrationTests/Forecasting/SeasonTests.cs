@@ -71,6 +71,16 @@ public sealed class SeasonTests
         Assert.Equal(("recent", null), (gift.Explanation!.Basis, gift.Season));
         Assert.Equal(28 * gift.Explanation.RecentRate, gift.Next28Days, 3);
         Assert.Equal(1, await shop.CountAsync("forecast_bases"));
+        using var withBody = new HttpRequestMessage(HttpMethod.Delete, Path)
+        {
+            Content = new StringContent("""{"productId":"gift-1"}"""),
+        };
+        Assert.All(
+            [
+                await ops.SendAsync(withBody), await ops.DeleteAsync($"{Path}?product=gift-1"),
+                await ops.PutAsJsonAsync($"{Path}?productId=gift-1", new { basis = "automatic" }),
+            ],
+            widened => Assert.Equal(HttpStatusCode.BadRequest, widened.StatusCode));
         Assert.Equal(HttpStatusCode.NotFound, (await ops.DeleteAsync($"{Path}?productId=gift-1")).StatusCode);
         Assert.Equal(HttpStatusCode.NoContent, (await ops.DeleteAsync(Path)).StatusCode);
     }

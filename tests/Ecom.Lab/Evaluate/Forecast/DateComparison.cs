@@ -36,7 +36,8 @@ internal sealed class DateComparison
 
     public void Print()
     {
-        var table = new Table().RoundedBorder().AddColumn("known until");
+        var table = new Table().RoundedBorder().AddColumn("known until")
+            .Title("Ecom's errors in the next 28 days, each followed by that of the plain rule");
         foreach (var name in new[] { "sold", "products", _productRule, "ratio", "total", _totalRule })
         {
             table.AddColumn(new TableColumn(name).RightAligned());
