@@ -44,8 +44,7 @@ internal static class Composition
                 MinDays = 180,
             },
             (store, before, cancellation) => store.PruneAsync(before, cancellation));
-        builder.Services.AddOptions<AnalyticsOptions>()
-            .BindSettings(AnalyticsOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<AnalyticsOptions>().BindSettings(AnalyticsOptions.Section);
         builder.Services.AddSingleton<SalesWriter>().AddSingleton<OrderWriter>().AddSingleton<SalesErasureStore>();
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
         builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();

@@ -17,6 +17,7 @@ using Ecom.Console.SignIn;
 using Ecom.Console.Traces;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
+using Ecom.Hosting.Settings;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Restores;
 using Ecom.Storage.Retention;
@@ -42,8 +43,7 @@ internal static class Composition
         builder.Services.AddSingleton<IRestoreStep, AccessRestoreStep>().AddRestorePause();
         builder.Services.AddSingleton<BackupCheck>().AddHealthChecks().AddCheck<BackupCheck>("backup", tags: ["ready"]);
 
-        builder.Services.AddOptions<ConsoleOptions>()
-            .BindConfiguration(ConsoleOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<ConsoleOptions>().BindSettings(ConsoleOptions.Section);
         builder.Services.AddSingleton<SpanStore>();
         builder.Services.AddSingleton<TraceReader>();
         builder.Services.AddHosted<TelemetryWriter>();

@@ -37,10 +37,8 @@ internal static class Composition
             });
         builder.Services.AddSingleton<CustomerExportStore>();
         builder.AddRedis();
-        builder.Services.AddOptions<FeatureStoreOptions>()
-            .BindSettings(FeatureStoreOptions.Section).ValidateDataAnnotations()
-            .Validate(options => options.CoversEveryWindow, "KeepEventDays must be 0 or at least 396.")
-            .ValidateOnStart();
+        builder.Services.AddOptions<FeatureStoreOptions>().BindSettings(FeatureStoreOptions.Section)
+            .Validate(options => options.CoversEveryWindow, "KeepEventDays must be 0 or at least 396.");
         builder.Services.ConfigureHttpJsonOptions(
             json => json.SerializerOptions.Converters.Add(new JsonStringEnumConverter()));
         builder.Services.AddSingleton<PartitionStore>();

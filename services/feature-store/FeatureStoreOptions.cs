@@ -12,7 +12,6 @@ internal sealed class FeatureStoreOptions
 
     /// <summary>The maximum number of rows in a training set.</summary>
     [Range(1, 10_000_000)]
-    [FormerName("TrainingRows")]
     public int MaxTrainingRows { get; init; } = 1_000_000;
 
     /// <summary>

@@ -21,6 +21,7 @@ using Ecom.Forecasting.Variants;
 using Ecom.Hosting;
 using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
+using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
@@ -36,13 +37,10 @@ internal static class Composition
         builder.AddServiceDefaults("forecasting");
         builder.AddPostgres(typeof(Composition).Assembly);
         builder.AddMessaging(typeof(Composition).Assembly);
-        builder.Services.AddOptions<ForecastingOptions>()
-            .BindConfiguration(ForecastingOptions.Section)
-            .ValidateDataAnnotations()
+        builder.Services.AddOptions<ForecastingOptions>().BindSettings(ForecastingOptions.Section)
             .Validate(
                 options => options.Holidays.Length == 0 || PublicHolidays.Countries.Contains(options.Holidays),
-                $"Forecasting: Holidays must be empty or one of {string.Join(", ", PublicHolidays.Countries)}.")
-            .ValidateOnStart();
+                $"Forecasting: Holidays must be empty or one of {string.Join(", ", PublicHolidays.Countries)}.");
 
         builder.Services.AddSingleton<SalesStore>();
         builder.Services.AddSingleton<ReturnStore>().AddHostedService<ReturnFillJob>();

@@ -55,9 +55,7 @@ internal static class Composition
         builder.AddServiceClient<LogLength>("Ingestion");
         builder.Services.AddOptions<FraudOptions>()
             .Configure(options => DefaultRules.Prepare(options, builder.Configuration))
-            // Reject unknown settings: a misspelt one would look like a rule that is in effect.
-            .BindSettings(FraudOptions.Section, binder => binder.ErrorOnUnknownConfiguration = true)
-            .ValidateDataAnnotations().ValidateOnStart();
+            .BindSettings(FraudOptions.Section);
         builder.Services.AddSingleton<IValidateOptions<FraudOptions>, FraudOptionsValidator>();
         builder.Services.ConfigureHttpJsonOptions(json =>
         {

@@ -3,6 +3,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Hosting;
+using Ecom.Hosting.Settings;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Connectors.Comparisons;
@@ -58,16 +59,14 @@ internal static class Composition
             // Imports pause at half of the limit. Other senders do not, and must not fill the outbox.
             messaging.MaxHeldMessages = ingestion.Value.MaxBacklog * 3L / 4;
         });
-        builder.Services.AddOptions<IngestionOptions>()
-            .BindConfiguration(IngestionOptions.Section).ValidateDataAnnotations()
+        builder.Services.AddOptions<IngestionOptions>().BindSettings(IngestionOptions.Section)
             .Validate(
                 options => options.HasValidRetention,
                 "KeepLogDays must be 0 or at least KeepKeysDays and KeepRejectionsDays.")
             .Validate(
                 options => options.HasValidTraits,
                 "Traits may name up to 50 traits of 1 to 50 letters, digits and underscores, no digit first, "
-                + "but none that is personal or always read, such as email, birthday or city.")
-            .ValidateOnStart();
+                + "but none that is personal or always read, such as email, birthday or city.");
 
         var services = builder.Services;
         services.AddReaders();

@@ -54,8 +54,7 @@ internal static class Composition
         builder.AddServiceClient<ArtefactCache>("Training");
         builder.Services.AddHostedService<ModelCopyStore>();
         builder.AddServiceClient(NextProducts.Service);
-        builder.Services.AddOptions<ProfilingOptions>()
-            .BindSettings(ProfilingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<ProfilingOptions>().BindSettings(ProfilingOptions.Section);
 
         builder.AddWebhooks(
             new WebhookFeed

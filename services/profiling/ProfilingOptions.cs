@@ -38,7 +38,6 @@ internal sealed class ProfilingOptions
 
     /// <summary>The maximum number of active audiences.</summary>
     [Range(1, 10_000)]
-    [FormerName("MostAudiences")]
     public int MaxAudiences { get; init; } = 200;
 
     /// <summary>The addresses that webhooks and destinations may have.</summary>
@@ -76,11 +75,9 @@ internal sealed class ProfilingOptions
 
     /// <summary>The maximum number of products in a rule, counting both sides.</summary>
     [Range(2, 10)]
-    [FormerName("LongestItemSet")]
     public int MaxItemSetSize { get; init; } = 10;
 
     /// <summary>The maximum number of item sets. If there are more, the minimum support is raised.</summary>
     [Range(1_000, 10_000_000)]
-    [FormerName("MostItemSets")]
     public int MaxItemSets { get; init; } = 200_000;
 }

@@ -65,8 +65,7 @@ internal static class Composition
 
         // While this logger is on at any level, each request gets a logging scope. Log lines keep their trace ids.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
-        builder.Services.AddOptions<RecommendationOptions>()
-            .BindSettings(RecommendationOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<RecommendationOptions>().BindSettings(RecommendationOptions.Section);
 
         AddServing(builder);
         AddPollingCaches(builder);

@@ -24,7 +24,6 @@ internal sealed class RecommendationOptions
 
     /// <summary>The maximum number of products in a response.</summary>
     [Range(1, 200)]
-    [FormerName("LongestAnswer")]
     public int MaxProductsPerResponse { get; init; } = 50;
 
     /// <summary>The number of recent products that form a visitor's session.</summary>
@@ -44,7 +43,6 @@ internal sealed class RecommendationOptions
     /// products and the last lists of a few thousand visitors.
     /// </summary>
     [DurationRange("00:00:00.01", "00:01:00")]
-    [FormerName("RedisPatience")]
     public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The number of days, ending at the newest event, that popularity is computed over.</summary>
@@ -82,7 +80,6 @@ internal sealed class RecommendationOptions
     /// <summary>
     /// Whether products that the customer has bought are excluded. The source <c>buy-again</c> ignores it.
     /// </summary>
-    [FormerName("LeaveOutBought")]
     public bool ExcludeBought { get; init; } = true;
 
     /// <summary>
@@ -98,12 +95,10 @@ internal sealed class RecommendationOptions
 
     /// <summary>How long a cart or order waits for a click that may arrive after it.</summary>
     [DurationRange("00:00:00", "01:00:00")]
-    [FormerName("OutcomePatience")]
     public TimeSpan AttributionDelay { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>A response that takes longer inside the service counts as slow.</summary>
     [DurationRange("00:00:00.001", "00:01:00")]
-    [FormerName("SlowAnswer")]
     public TimeSpan SlowResponseThreshold { get; init; } = TimeSpan.FromMilliseconds(50);
 
     /// <summary>How long after the end of an hour its click rate is measured.</summary>
@@ -115,7 +110,6 @@ internal sealed class RecommendationOptions
     /// products each and a click rate of 3 %, 2,000 responses give a relative standard deviation of 4 %.
     /// </summary>
     [Range(1, 10_000_000)]
-    [FormerName("MeasuredAnswers")]
     public int MinResponsesPerMeasurement { get; init; } = 2_000;
 
     /// <summary>

@@ -33,10 +33,8 @@ internal static class Composition
             (store, before, cancellation) => store.PruneAsync(before, cancellation));
         builder.AddMessaging(typeof(Composition).Assembly);
 
-        builder.Services.AddOptions<TrainingOptions>()
-            .BindSettings(TrainingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
-        builder.Services.AddOptions<StorageOptions>()
-            .BindConfiguration(StorageOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<TrainingOptions>().BindSettings(TrainingOptions.Section);
+        builder.Services.AddOptions<StorageOptions>().BindSettings(StorageOptions.Section);
         builder.Services.AddSingleton<RunStore>().AddSingleton<AutomaticAuditWriter>();
         builder.Services.AddSingleton<QualityStore>();
         builder.Services.AddSingleton<CatalogueStore>().AddSingleton<CatalogueSource>();

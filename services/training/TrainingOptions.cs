@@ -30,7 +30,6 @@ internal sealed class TrainingOptions
     /// million interactions.
     /// </summary>
     [DurationRange("00:00:01", "2.00:00:00")]
-    [FormerName("RunLimit")]
     public TimeSpan RunTimeout { get; init; } = TimeSpan.FromHours(4);
 
     /// <summary>
@@ -47,7 +46,6 @@ internal sealed class TrainingOptions
     /// How many models a replica trains concurrently, if their limits fit into half of the machine's memory.
     /// </summary>
     [Range(1, 16)]
-    [FormerName("RunsAtOnce")]
     public int MaxConcurrentRuns { get; init; } = 2;
 
     /// <summary>
@@ -99,7 +97,6 @@ internal sealed class TrainingOptions
 
     /// <summary>How often the service checks whether a model needs retraining or a drift check.</summary>
     [DurationRange("00:00:00.050", "1.00:00:00")]
-    [FormerName("RetrainCheck")]
     public TimeSpan RetrainCheckInterval { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>Whether a failed data check stops its run.</summary>

@@ -15,10 +15,6 @@ public static class EcomClientExtensions
     /// <summary>The name of the HttpClient for feedback and explanations.</summary>
     public const string BackgroundClient = "Ecom.Recommendation.Patient";
 
-    /// <summary>Deprecated. Use <see cref="BackgroundClient"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public const string PatientClient = BackgroundClient;
-
     /// <summary>Name of the HttpClient that sends events.</summary>
     public const string EventClient = "Ecom.Ingestion";
 

@@ -72,26 +72,14 @@ public sealed class EcomClientOptions
     /// </summary>
     public TimeSpan BackgroundTimeout { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Deprecated. Use <see cref="BackgroundTimeout"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public TimeSpan PatientTimeout { get => BackgroundTimeout; set => BackgroundTimeout = value; }
-
     /// <summary>
     /// The number of responses cached as a fallback, about 2 KB each. The default is 2,048; 0 disables the cache.
     /// </summary>
     [Range(0, 1_000_000)]
     public int FallbackCacheSize { get; set; } = 2_048;
 
-    /// <summary>Deprecated. Use <see cref="FallbackCacheSize"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public int RememberedAnswers { get => FallbackCacheSize; set => FallbackCacheSize = value; }
-
     /// <summary>How long a cached response can be used. The default is one hour.</summary>
     public TimeSpan FallbackCacheDuration { get; set; } = TimeSpan.FromHours(1);
-
-    /// <summary>Deprecated. Use <see cref="FallbackCacheDuration"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public TimeSpan RememberedFor { get => FallbackCacheDuration; set => FallbackCacheDuration = value; }
 
     /// <summary>
     /// The products to show when the platform is unavailable and nothing is cached. The default is none.
@@ -103,8 +91,4 @@ public sealed class EcomClientOptions
     /// fallback. The default is false.
     /// </summary>
     public bool ReturnEmptyWhenUnavailable { get; set; }
-
-    /// <summary>Deprecated. Use <see cref="ReturnEmptyWhenUnavailable"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool EmptyWhenAway { get => ReturnEmptyWhenUnavailable; set => ReturnEmptyWhenUnavailable = value; }
 }

@@ -23,10 +23,6 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     /// <summary>The maximum number of events or products in one request.</summary>
     public const int MaxBatchSize = 500;
 
-    /// <summary>Deprecated. Use <see cref="MaxBatchSize"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public const int MostEvents = MaxBatchSize;
-
     // The platform accepts 1 MB; the difference leaves room for the JSON envelope.
     private const int MaxBytes = 1_000_000;
 

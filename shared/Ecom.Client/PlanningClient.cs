@@ -49,12 +49,6 @@ public sealed partial class PlanningClient(HttpClient http)
         _requests.SendAsync<JsonElement>(
             HttpMethod.Put, $"v1/promotions/{Uri.EscapeDataString(promotionId)}", promotion, cancellation);
 
-    /// <summary>Deprecated. Use <see cref="SetPromotionAsync"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public Task TellPromotionAsync(
-        string promotionId, PlannedPromotion promotion, CancellationToken cancellation = default) =>
-        SetPromotionAsync(promotionId, promotion, cancellation);
-
     /// <summary>Evaluates a different price, promotion, stock level or lead time without changing anything.</summary>
     public Task<WhatIfAnswer> AskWhatIfAsync(
         string productId, PlanChange change, CancellationToken cancellation = default) =>
@@ -65,12 +59,6 @@ public sealed partial class PlanningClient(HttpClient http)
         string eventId, PlannedEvent planned, CancellationToken cancellation = default) =>
         _requests.SendAsync<CalendarEvent>(
             HttpMethod.Put, $"v1/events/{Uri.EscapeDataString(eventId)}", planned, cancellation);
-
-    /// <summary>Deprecated. Use <see cref="SetEventAsync"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public Task<CalendarEvent> TellEventAsync(
-        string eventId, PlannedEvent planned, CancellationToken cancellation = default) =>
-        SetEventAsync(eventId, planned, cancellation);
 
     /// <summary>Lists calendar events, ordered by their first day.</summary>
     /// <param name="from">Excludes events that ended before this day; null for all.</param>
@@ -89,22 +77,6 @@ public sealed partial class PlanningClient(HttpClient http)
         string productId, CancellationToken cancellation = default) =>
         (await _requests.SendAsync<Prices>(HttpMethod.Get, Path(productId, "prices?days=1"), null, cancellation))
             .Planned;
-
-    /// <summary>
-    /// Gets the list price with the highest expected margin. Fails with 422 if it cannot be estimated.
-    /// </summary>
-    public Task<BestPriceAnswer> GetBestPriceAsync(
-        string productId, PriceLimits? limits = null, CancellationToken cancellation = default)
-    {
-        // Every version of the service accepts these parameter names.
-        var query = Query(
-            ("mostChange", limits?.MaxChange),
-            ("leastMargin", limits?.MinMargin),
-            ("mostUnits", limits?.MaxUnits),
-            ("step", limits?.Step));
-        return _requests.SendAsync<BestPriceAnswer>(
-            HttpMethod.Get, Path(productId, $"best-price?{query}"), null, cancellation);
-    }
 
     /// <summary>Corrects the forecast for a range of days. Fails if any of them already has a correction.</summary>
     /// <remarks>This request is not retried. If there is no response, check the product's corrections.</remarks>
@@ -132,7 +104,7 @@ public sealed partial class PlanningClient(HttpClient http)
     {
         for (var skip = 0; ; skip += PageLength)
         {
-            var query = Query([.. filters, ("skip", skip), ("limit", PageLength)]);
+            var query = Query([.. filters, ("cursor", skip), ("limit", PageLength)]);
             var page = await _requests.SendAsync<List<T>>(HttpMethod.Get, $"{path}?{query}", null, cancellation);
             foreach (var row in page)
             {

@@ -35,34 +35,6 @@ public sealed record CalendarEvent(
 /// <param name="Price">The price, in minor units of the base currency.</param>
 public sealed record PlannedPrice(DateOnly FirstDay, long Price);
 
-/// <summary>Constraints on the best price. All are optional.</summary>
-public sealed record PriceLimits
-{
-    /// <summary>The maximum change from the current price, as a fraction; null follows the price rules.</summary>
-    public double? MaxChange { get; init; }
-
-    /// <summary>Deprecated. Use <see cref="MaxChange"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public double? MostChange { get => MaxChange; init => MaxChange = value; }
-
-    /// <summary>The minimum margin, as a fraction of the price.</summary>
-    public double? MinMargin { get; init; }
-
-    /// <summary>Deprecated. Use <see cref="MinMargin"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public double? LeastMargin { get => MinMargin; init => MinMargin = value; }
-
-    /// <summary>The maximum number of units to sell over the forecast horizon.</summary>
-    public int? MaxUnits { get; init; }
-
-    /// <summary>Deprecated. Use <see cref="MaxUnits"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public int? MostUnits { get => MaxUnits; init => MaxUnits = value; }
-
-    /// <summary>The price increment, in minor units. Prices are multiples of it.</summary>
-    public long? Step { get; init; }
-}
-
 /// <summary>A manual adjustment of the forecast for a range of days.</summary>
 /// <param name="Factor">The demand multiplier: 1.5 means 50% more and 0 means no demand.</param>
 /// <param name="FirstDay">First day.</param>

@@ -1,19 +1,5 @@
 namespace Ecom.Client;
 
-/// <summary>The list price with the greatest expected margin. Amounts are minor units of the base currency.</summary>
-/// <param name="PriceToday">Today's list price.</param>
-/// <param name="BestPrice">The best price within the limits.</param>
-/// <param name="Today">The current plan.</param>
-/// <param name="Changed">The plan at the best price.</param>
-public sealed record BestPriceAnswer(long PriceToday, long BestPrice, PlanOutcome Today, PlanOutcome Changed)
-{
-    /// <summary>The product.</summary>
-    public string? ProductId { get; init; }
-
-    /// <summary>The reason, the chance of a gain and the limit that applied. Older services omit it.</summary>
-    public PriceAdvice? Advice { get; init; }
-}
-
 /// <summary>A manual forecast correction and its outcome.</summary>
 /// <param name="CorrectionId">The correction.</param>
 /// <param name="ProductId">The product.</param>

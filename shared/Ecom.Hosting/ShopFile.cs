@@ -1,5 +1,6 @@
 using System.Text;
 using Ecom.Hosting.Jobs;
+using Ecom.Hosting.Settings;
 using Ecom.Shops;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
@@ -26,7 +27,7 @@ internal sealed class ShopFile(StoredShop stored, IConfiguration configuration, 
         }
 
         // Compose passes a variable that is not set as an empty text.
-        var overrides = configuration.GetSection(ShopOptions.Section).AsEnumerable(makePathsRelative: true)
+        var overrides = configuration.GetSettings<ShopOptions>(ShopOptions.Section).AsEnumerable()
             .Where(setting => !string.IsNullOrEmpty(setting.Value));
         var settings = merged.AddInMemoryCollection(overrides).Build();
         settings.Bind(options);

@@ -33,7 +33,7 @@ public sealed class MessageLog(HttpClient http)
     /// <summary>Reads a single page of events.</summary>
     public Task<LogPage> ReadAsync(string? cursor, CancellationToken cancellation, string query = AllKinds)
     {
-        var after = cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(cursor)}";
+        var after = cursor is null ? string.Empty : $"&cursor={Uri.EscapeDataString(cursor)}";
         return GetAsync($"v1/log?{query}{after}", cancellation);
     }
 

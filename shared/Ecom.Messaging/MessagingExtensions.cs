@@ -36,8 +36,7 @@ public static class MessagingExtensions
             .Where(type => type is { IsAbstract: false, IsInterface: false } && type.IsAssignableTo(typeof(IConsumer)))
             .ToArray();
 
-        builder.Services.AddOptions<MessagingOptions>()
-            .BindSettings(MessagingOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<MessagingOptions>().BindSettings(MessagingOptions.Section);
         builder.Services.AddOptions<MassTransitHostOptions>().Configure(host =>
         {
             host.WaitUntilStarted = false;

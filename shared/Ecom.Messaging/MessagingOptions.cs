@@ -27,7 +27,6 @@ public sealed class MessagingOptions
     /// take four times as many.
     /// </summary>
     [Range(1, 1_000)]
-    [FormerName("GatheredMessages")]
     public int ConcurrentBatchedMessages { get; init; } = 64;
 
     /// <summary>The number of messages that are fetched ahead on each queue.</summary>
@@ -38,7 +37,6 @@ public sealed class MessagingOptions
     /// How long a queue may have no consumer, while the broker is reachable, before the bus is restarted.
     /// </summary>
     [DurationRange("00:00:01", "1.00:00:00")]
-    [FormerName("ConsumerPatience")]
     public TimeSpan MissingConsumerTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>

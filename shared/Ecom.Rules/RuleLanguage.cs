@@ -20,7 +20,7 @@ public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null
     /// <summary>The features that rules can use.</summary>
     public FeatureSchema Schema => schema;
 
-    /// <summary>Parses, checks and compiles a rule in text form.</summary>
+    /// <summary>Parses, checks and compiles a rule.</summary>
     /// <param name="text">The rule.</param>
     /// <param name="rule">The compiled rule, or null if it is invalid.</param>
     /// <param name="diagnostics">The errors in source order. Empty if there are none.</param>
@@ -46,34 +46,8 @@ public sealed class RuleLanguage(FeatureSchema schema, RuleLimits? limits = null
             return false;
         }
 
-        return TryCompile(expression, type, out rule, out diagnostics);
-    }
-
-    /// <summary>Parses, checks and compiles a rule in JSON form.</summary>
-    /// <param name="json">The rule.</param>
-    /// <param name="rule">The compiled rule, or null if it is invalid.</param>
-    /// <param name="diagnostics">
-    /// The errors. They have a JSON path if the structure is invalid, and otherwise positions in the text form.
-    /// </param>
-    public bool TryCompile(
-        JsonElement json, [NotNullWhen(true)] out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)
-    {
-        rule = null;
-        if (!JsonParser.TryParse(json, _limits, out var expression, out var error))
-        {
-            diagnostics = [error];
-            return false;
-        }
-
-        return TryCompile(expression, RuleType.Boolean, out rule, out diagnostics);
-    }
-
-    private bool TryCompile(
-        Expression expression, RuleType type, out CompiledRule? rule, out IReadOnlyList<Diagnostic> diagnostics)
-    {
         var cost = RuleCost.Compute(expression);
         diagnostics = [.. cost.CheckLimits(_limits, expression.Span)];
-        rule = null;
         if (diagnostics.Count > 0)
         {
             return false;

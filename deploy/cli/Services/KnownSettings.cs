@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Reflection;
 using System.Runtime.Loader;
+using Ecom.Hosting.Settings;
 
 namespace Ecom.Cli.Services;
 
@@ -48,56 +49,16 @@ internal sealed class KnownSettings(IEnumerable<Type> options)
 
     /// <summary>Returns whether a section name is a known section or a likely misspelling of one.</summary>
     public bool MatchesSection(string section) =>
-        _sections.ContainsKey(section) || EditDistance.Between(Nearest(_sections.Keys, section), section) <= 2;
+        _sections.Keys.Any(known => SettingNames.GetDistance(known, section) <= 2);
 
     /// <summary>The known setting that is nearest to a variable; null if the variable itself is one.</summary>
     public string? Suggest(string variable)
     {
         var path = variable.Split(Separator);
-        var section = Nearest(_sections.Keys, path[0]);
-        var correct = string.Join(Separator, [section, .. ResolvePath(_sections[section], path.AsSpan(1).ToArray())]);
+        var section = _sections.Keys.MinBy(known => SettingNames.GetDistance(known, path[0]))!;
+        var correct = string.Join(Separator, [section, .. SettingNames.FindNearest(_sections[section], path[1..])]);
         return correct.Equals(variable, StringComparison.OrdinalIgnoreCase) ? null : correct;
     }
-
-    // Returns the valid property path that is closest to the requested one.
-    private static IEnumerable<string> ResolvePath(Type type, string[] path)
-    {
-        type = Nullable.GetUnderlyingType(type) ?? type;
-        if (GetItemType(type) is { } item)
-        {
-            // Lists are indexed by position, and dictionaries by any key.
-            return [path is [var key, ..] ? key : "0", .. ResolvePath(item, path is [] ? [] : path[1..])];
-        }
-
-        if (type.Namespace?.StartsWith("Ecom", StringComparison.Ordinal) != true || type.IsEnum)
-        {
-            return [];
-        }
-
-        var properties = type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(property => property.CanWrite)
-            .SelectMany(GetNames, (property, name) => (name, property)).ToDictionary();
-        var given = path is [var first, ..] ? first : "";
-        var nearest = Nearest(properties.Keys, given);
-
-        // A former name is accepted, but never suggested.
-        var correct = nearest.Equals(given, StringComparison.OrdinalIgnoreCase) ? nearest : properties[nearest].Name;
-        return [correct, .. ResolvePath(properties[nearest].PropertyType, path is [] ? [] : path[1..])];
-    }
-
-    // The attribute is found by its name, because the command does not reference the services' libraries.
-    private static IEnumerable<string> GetNames(PropertyInfo property) => property.CustomAttributes
-        .Where(attribute => attribute.AttributeType.Name == "FormerNameAttribute")
-        .Select(attribute => (string)attribute.ConstructorArguments[0].Value!)
-        .Prepend(property.Name);
-
-    private static Type? GetItemType(Type type) =>
-        type != typeof(string) && type.IsAssignableTo(typeof(IEnumerable))
-            ? type.IsArray ? type.GetElementType() : type.GetGenericArguments()[^1]
-            : null;
-
-    private static string Nearest(IEnumerable<string> names, string name) =>
-        names.MinBy(known => EditDistance.Between(known, name))!;
 
     private static string? GetSection(Type type) => type
         .GetField("Section", BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)

@@ -30,7 +30,7 @@ internal sealed class RawLog(SystemClient client, ShopTruth truth)
         var reported = Events;
         for (var isCaughtUp = false; !isCaughtUp;)
         {
-            var after = _cursor is null ? string.Empty : $"&after={Uri.EscapeDataString(_cursor)}";
+            var after = _cursor is null ? string.Empty : $"&cursor={Uri.EscapeDataString(_cursor)}";
             var page = await client.GetAsync<Page>(
                 "ingestion", $"/v1/log?limit={PageSize}&customEvents=true&orderChanges=true{after}", cancellation);
             foreach (var message in page.Messages)

@@ -18,7 +18,7 @@ internal sealed class EcomConnection(
         for (var skip = 0; skip == products.Count && skip < MaxProducts; skip += PageSize)
         {
             products.AddRange(await SendAsync<ShopProduct[]>(
-                "ingestion", $"/v1/products?limit={PageSize}&skip={skip}", null, cancellation));
+                "ingestion", $"/v1/products?limit={PageSize}&cursor={skip}", null, cancellation));
         }
 
         return [.. products.Where(product => product.IsOnSale(clock.GetUtcNow()))];

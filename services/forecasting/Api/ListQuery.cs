@@ -24,25 +24,25 @@ internal static class ListQuery
 
     /// <returns>The validation problem, or null if the parameters are valid.</returns>
     public static FieldErrors? Validate(
-        IReadOnlyList<string> states, string? state, string format, int skip, int? limit)
+        IReadOnlyList<string> states, string? state, string format, int? limit)
     {
-        var isPage = skip >= 0 && limit is null or (>= 1 and <= MaxPageSize);
+        var isPage = limit is null or (>= 1 and <= MaxPageSize);
         var isFormat = format is CsvFile.Json or CsvFile.Csv;
         var isState = state is null || states.Contains(state);
         return isPage && isFormat && isState ? null : (new FieldErrors
         {
             ["query"] =
             [
-                $"limit 1 to {MaxPageSize}, skip at least 0, format {CsvFile.Json} or {CsvFile.Csv}, state one of "
+                $"limit 1 to {MaxPageSize}, format {CsvFile.Json} or {CsvFile.Csv}, state one of "
                     + $"{string.Join(", ", states)}.",
             ],
         });
     }
 
     /// <returns>The validation problem, or null if the parameters are valid.</returns>
-    public static FieldErrors? ValidatePage(string format, int skip, int? limit, int maxSize) =>
-        skip < 0 || limit < 1 || limit > maxSize
-            ? ("limit", $"limit must be between 1 and {maxSize}, skip at least 0.")
+    public static FieldErrors? ValidatePage(string format, int? limit, int maxSize) =>
+        limit < 1 || limit > maxSize
+            ? ("limit", $"limit must be between 1 and {maxSize}.")
         : format is CsvFile.Json or CsvFile.Csv ? null
         : ("format", $"{CsvFile.Json} or {CsvFile.Csv}.");
 }

@@ -54,7 +54,7 @@ internal static class BuyingPlanEndpoints
         string by = Order,
         string format = CsvFile.Json)
     {
-        var problem = ListQuery.ValidatePage(format, 0, null, MaxPageSize) ?? Validate("by", by, Order, Delivery)
+        var problem = ListQuery.ValidatePage(format, null, MaxPageSize) ?? Validate("by", by, Order, Delivery)
             ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {
@@ -114,7 +114,7 @@ internal static class BuyingPlanEndpoints
         int? limit = null)
     {
         var year = new PlanYear(shop.GetDay(clock.GetUtcNow()));
-        var problem = ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
+        var problem = ListQuery.ValidatePage(format, limit, MaxPageSize)
             ?? Validate("by", by, Order, Delivery) ?? Validate("month", month, year.Names)
             ?? Validate("missing", missing, "cost", "stock", "supplier")
             ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);

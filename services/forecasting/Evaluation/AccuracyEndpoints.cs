@@ -34,8 +34,8 @@ internal static class AccuracyEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<AccuracyDrop>>, ValidationProblem>> GetAccuracyFalls(
         AccuracyStore store, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50) =>
-        paging.Offset < 0 || limit is < 1 or > MaxPageSize
-            ? ApiErrors.Invalid("query", $"limit 1 to {MaxPageSize}, skip at least 0.")
+        limit is < 1 or > MaxPageSize
+            ? ApiErrors.Invalid("query", $"limit 1 to {MaxPageSize}.")
             : TypedResults.Ok(paging.Page(await store.ReadDropsAsync(paging.Offset, limit, cancellation), limit));
 
     private static async Task<Results<Ok<IReadOnlyList<Accuracy>>, ValidationProblem>> GetAccuracy(
@@ -48,12 +48,12 @@ internal static class AccuracyEndpoints
         int limit = 50)
     {
         var groups = AccuracyStore.Groupings.Keys;
-        if (!groups.Contains(by) || days is < 1 or > MaxDays || paging.Offset < 0 || limit is < 1 or > MaxPageSize)
+        if (!groups.Contains(by) || days is < 1 or > MaxDays || limit is < 1 or > MaxPageSize)
         {
             return ApiErrors.Invalid(
                 "query",
                 $"by {string.Join(", ", groups)}; days 1 to {MaxDays}; "
-                    + $"limit 1 to {MaxPageSize}, skip at least 0.");
+                    + $"limit 1 to {MaxPageSize}.");
         }
 
         if (source is not (null or Accuracy.Backtest) && (source != Accuracy.Live || by == Accuracy.ByMonth))

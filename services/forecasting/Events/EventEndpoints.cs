@@ -50,8 +50,8 @@ internal static class EventEndpoints
         CancellationToken cancellation,
         DateOnly? from = null,
         int limit = 50) =>
-        paging.Offset < 0 || limit is < 1 or > MaxPageSize
-            ? ApiErrors.Invalid("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
+        limit is < 1 or > MaxPageSize
+            ? ApiErrors.Invalid("limit", $"limit must be between 1 and {MaxPageSize}.")
             : TypedResults.Ok(await paging.PageAsync(
                 await events.ReadAsync(from, paging.Offset, limit, cancellation),
                 limit,

@@ -32,13 +32,6 @@ internal static class ForecastEndpoints
                 + "raises the forecast. Accuracy is measured on forecasts without these updates.")
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Read, Scopes.View);
-        app.MapGet("/v1/products/{productId}/plot", GetPlot)
-            .Produces<string>(contentType: "image/svg+xml")
-            .ProducesErrors(404)
-            .WithSummary("Returns a chart of a product's forecast as an SVG image.")
-            .WithDescription("The chart shows twelve weeks of sales, the forecast, its intervals and planned "
-                + "promotions.")
-            .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/forecasts", GetForecasts)
             .WithSummary("Lists the forecasts of products.")
             .WithParameter("category", "A category path in any letter case. Its subcategories are included.")
@@ -67,20 +60,6 @@ internal static class ForecastEndpoints
             ? TypedResults.Ok(ForecastResponses.From(forecast))
             : NoForecast();
 
-    private static async Task<Results<ContentHttpResult, ProblemHttpResult>> GetPlot(
-        string productId, ForecastStore forecasts, PriceStore prices, StockStore stock, CancellationToken cancellation)
-    {
-        if (await forecasts.FindAsync(productId, cancellation) is not { } forecast)
-        {
-            return NoForecast();
-        }
-
-        var sold = await prices.ReadPaidAsync(
-            productId, forecast.Origin.AddDays(1 - ForecastPlot.PastDays), cancellation);
-        var name = await stock.FindNameAsync(productId, cancellation) ?? productId;
-        return TypedResults.Text(ForecastPlot.Draw(name, sold, forecast), "image/svg+xml");
-    }
-
     public static ProblemHttpResult NoForecast() => ApiErrors.NotFound(
         "No forecast",
         "Unknown, not sold recently or not forecast yet: see GET /v1/forecast-runs. A new product needs a "
@@ -100,7 +79,7 @@ internal static class ForecastEndpoints
         int? limit = null)
     {
         category = CategoryPath.CleanFilter(category);
-        var problem = ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
+        var problem = ListQuery.ValidatePage(format, limit, MaxPageSize)
             ?? await CategoryQuery.ValidateAsync(catalogue, category, cancellation);
         if (problem is not null)
         {

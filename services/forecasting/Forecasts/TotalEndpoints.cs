@@ -47,7 +47,7 @@ internal static class TotalEndpoints
         category = CategoryPath.CleanFilter(category);
         var problem = !DemandTotalReader.Groups.Contains(by)
             ? ("by", $"One of {string.Join(", ", DemandTotalReader.Groups)}.")
-            : ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
+            : ListQuery.ValidatePage(format, limit, MaxPageSize)
                 ?? await CategoryQuery.ValidateAsync(catalogue, category, cancellation);
         if (problem is not null)
         {

@@ -42,7 +42,7 @@ internal static class LaunchEndpoints
         string format = CsvFile.Json,
         int? limit = null)
     {
-        if (ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize) is { } problem)
+        if (ListQuery.ValidatePage(format, limit, MaxPageSize) is { } problem)
         {
             return ApiErrors.Invalid(problem);
         }

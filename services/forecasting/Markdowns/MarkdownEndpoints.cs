@@ -115,7 +115,7 @@ internal static class MarkdownEndpoints
         [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         int limit = 50) =>
-        ListQuery.ValidatePage(CsvFile.Json, paging.Offset, limit, MaxProducts) is { } invalid ? ApiErrors.Invalid(invalid)
+        ListQuery.ValidatePage(CsvFile.Json, limit, MaxProducts) is { } invalid ? ApiErrors.Invalid(invalid)
         : await plans.FindAsync(PricePlan.Markdown, id, cancellation) is not { } plan ? TypedResults.NotFound()
         : TypedResults.Ok(await paging.PageAsync(
             await plans.ReadProductsAsync<MarkdownProduct>(id, paging.Offset, limit, cancellation),

@@ -54,7 +54,7 @@ internal static class OutlookEndpoints
         var problem = Validate(scope, by, DayRange.Day, DayRange.Week, DayRange.Month)
             ?? (pastDays is < 0 or > MaxPastDays
                 ? ("pastDays", $"0 to {MaxPastDays}.")
-                : ListQuery.ValidatePage(format, 0, null, MaxPageSize));
+                : ListQuery.ValidatePage(format, null, MaxPageSize));
         if (problem is not null)
         {
             return ApiErrors.Invalid(problem);
@@ -101,7 +101,7 @@ internal static class OutlookEndpoints
     {
         var scope = new OutlookScope(null, group, CategoryPath.CleanFilter(category));
         var problem = Validate(scope, by, DayRange.Week, DayRange.Month)
-            ?? ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize);
+            ?? ListQuery.ValidatePage(format, limit, MaxPageSize);
         if (problem is not null)
         {
             return ApiErrors.Invalid(problem);

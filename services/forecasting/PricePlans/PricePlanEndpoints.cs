@@ -44,7 +44,7 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
         string? productId = null,
         int limit = 50)
     {
-        if (ListQuery.ValidatePage(CsvFile.Json, paging.Offset, limit, MaxPageSize) is { } invalid)
+        if (ListQuery.ValidatePage(CsvFile.Json, limit, MaxPageSize) is { } invalid)
         {
             return ApiErrors.Invalid(invalid);
         }
@@ -66,7 +66,7 @@ internal sealed class PricePlanEndpoints<T>(string kind, Func<PricePlan, DateOnl
         string format = CsvFile.Json,
         int? limit = null)
     {
-        if (ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize) is { } invalid)
+        if (ListQuery.ValidatePage(format, limit, MaxPageSize) is { } invalid)
         {
             return ApiErrors.Invalid(invalid);
         }

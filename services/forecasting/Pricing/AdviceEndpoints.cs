@@ -65,7 +65,7 @@ internal static class AdviceEndpoints
         var problem = action is not null && !PriceAdvice.Actions.Contains(action)
             ? ("action", $"Must be one of {string.Join(", ", PriceAdvice.Actions)}.")
             : minGain < 0 ? ("minGain", "Must be at least 0.")
-            : ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
+            : ListQuery.ValidatePage(format, limit, MaxPageSize)
                 ?? await CategoryQuery.ValidateAsync(catalogue, category, cancellation);
         if (problem is not null)
         {

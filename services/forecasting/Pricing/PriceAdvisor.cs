@@ -23,17 +23,11 @@ internal sealed class PriceAdvisor(Offer offer)
     private readonly PriceRules _rules = offer.Rules;
     private readonly PriceLimit[] _limits = [.. GetLimits(offer)];
 
-    /// <summary>The prices to choose from, ascending, or null for those with the allowed endings.</summary>
-    public long[]? Steps { get; init; }
-
-    /// <summary>Limits that, unlike the rules, also rule out today's price.</summary>
-    public PriceLimit[] Required { get; init; } = [];
-
     private double Margin => offer.Units * Math.Abs(offer.GetMargin(_today));
 
     private double NoticeableGain => Math.Max(1, MinGain * Margin);
 
-    private long[] Candidates => field ??= Steps ??
+    private long[] Candidates => field ??=
     [
         .. _rules.GetPrices(
             _today,
@@ -77,24 +71,6 @@ internal sealed class PriceAdvisor(Offer offer)
         return advice with { Limit = limit?.Name };
     }
 
-    /// <returns>The advice, or else the nearest price that meets the required limits. Null if there is none.</returns>
-    public PriceAdvice? AdviseWithinRequired()
-    {
-        var advice = Advise();
-        var broken = Array.Find(Required, limit => !limit.Allows(advice.AdvisedPrice));
-        if (broken is null && Steps?.Contains(advice.AdvisedPrice) != false)
-        {
-            return advice;
-        }
-
-        var nearest = Candidates.OrderBy(price => Math.Abs(price - _today))
-            .FirstOrDefault(price => price > 0 && Required.All(limit => limit.Allows(price)));
-        return nearest == 0 ? null : Change(nearest, broken) with
-        {
-            Reason = $"{offer.Format(nearest)} is the nearest price that meets {broken?.Text ?? "the step"}.",
-        };
-    }
-
     // A rule stops a move in the wrong direction, but forces none.
     private static IEnumerable<PriceLimit> GetLimits(Offer offer)
     {
@@ -130,7 +106,7 @@ internal sealed class PriceAdvisor(Offer offer)
         : null;
 
     private PriceLimit? FindLimit(long price) =>
-        _limits.Concat(Required).FirstOrDefault(limit => !limit.Allows(price))
+        _limits.FirstOrDefault(limit => !limit.Allows(price))
         ?? (offer.GetChance(price) < _rules.MinChance
             ? new PriceLimit("min_chance", $"the minimum chance of {_rules.MinChance:0%}", _ => false)
             : null);

@@ -35,15 +35,6 @@ internal static class PriceEndpoints
                 + "promotion. The cost comes from the catalogue or, if it is missing there, from `unitCost` in the "
                 + "supply terms.")
             .RequireScope(Scopes.Read, Scopes.View);
-        app.MapGet("/v1/products/{productId}/best-price", GetBestPrice)
-            .WithParameter("step", "The distance between the prices that are tried, in minor units.")
-            .ProducesErrors(422)
-            .WithSummary("Finds the list price with the highest expected margin.")
-            .WithDescription("Without parameters, this is the advised price under the price rules. `maxChange`, a "
-                + "fraction of today's price, replaces the rules' maximum change and their limit on untried prices. "
-                + "The price leaves a margin of at least the fraction `minMargin`, and sells at most `maxUnits` "
-                + "units. If no change is likely to pay, the allowed price closest to today's is returned.")
-            .RequireScope(Scopes.Read, Scopes.View);
     }
 
     private static async Task<Results<Ok<PricesResponse>, ValidationProblem, ProblemHttpResult>> GetPrices(
@@ -140,52 +131,6 @@ internal static class PriceEndpoints
                 ? (held with { Outlook = outlook with { Demand = plan.Outlook! } })
                     .WithProjection(options.Value, plan.LeadTimeDays)
                 : null);
-    }
-
-    private static async Task<Results<Ok<BestPriceResponse>, ValidationProblem, ProblemHttpResult>> GetBestPrice(
-        string productId,
-        OfferReader offers,
-        PriceStore prices,
-        ForecastStore forecasts,
-        StockStore stock,
-        SupplyStore supplies,
-        IOptions<ForecastingOptions> options,
-        CancellationToken cancellation,
-        double? maxChange = null,
-        double? minMargin = null,
-        int? maxUnits = null,
-        long step = 1,
-        [Description("Deprecated. Use maxChange.")] double? mostChange = null,
-        [Description("Deprecated. Use minMargin.")] double leastMargin = 0,
-        [Description("Deprecated. Use maxUnits.")] int? mostUnits = null)
-    {
-        var limits = new PriceLimits(maxChange ?? mostChange, minMargin ?? leastMargin, maxUnits ?? mostUnits, step);
-        if (!limits.IsValid)
-        {
-            return ApiErrors.Invalid(
-                "query", "maxChange over 0 to 0.5, minMargin 0 to below 1, maxUnits and step at least 1.");
-        }
-
-        var known = (await prices.ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
-        var forecast = await forecasts.FindAsync(productId, cancellation);
-        var terms = await ReadTermsAsync(productId, supplies, stock, options.Value, cancellation);
-        var offer = await offers.FindAsync(productId, cancellation);
-        var problem = forecast is null ? "There is no forecast of it."
-            : known is null || offer is null ? "Its list price is unknown: add it to the catalogue."
-            : (known.Cost ?? terms.Supply?.UnitCost) is null
-                ? "Its cost is unknown: add it to the catalogue or to the supply terms."
-            : forecast.Elasticity is null ? new PriceAdvisor(offer).Advise().Reason
-            : null;
-        if (problem is not null)
-        {
-            return ApiErrors.Unprocessable("Not known", problem);
-        }
-
-        var best = BestPrice.Find(new WhatIf(forecast!, known!, terms), forecast!, offer!, limits);
-        return best is null
-            ? ApiErrors.Unprocessable(
-                "No such price", "No price within these limits has that margin and sells so few units.")
-            : TypedResults.Ok(best);
     }
 
     private static async Task<OrderTerms> ReadTermsAsync(

@@ -47,8 +47,8 @@ internal static class PromotionEndpoints
         DateOnly? from = null,
         string? productId = null,
         int limit = 50) =>
-        paging.Offset < 0 || limit is < 1 or > MaxPageSize
-            ? ApiErrors.Invalid("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
+        limit is < 1 or > MaxPageSize
+            ? ApiErrors.Invalid("limit", $"limit must be between 1 and {MaxPageSize}.")
             : TypedResults.Ok(await paging.PageAsync(
                 await promotions.ReadAsync(from, productId, paging.Offset, limit, cancellation),
                 limit,

@@ -103,8 +103,8 @@ internal static class PurchaseEndpoints
         string format = CsvFile.Json,
         int? limit = null)
     {
-        var problem = ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize)
-            ?? ListQuery.Validate(PurchaseOrderStore.States, state, format, paging.Offset, limit)
+        var problem = ListQuery.ValidatePage(format, limit, MaxPageSize)
+            ?? ListQuery.Validate(PurchaseOrderStore.States, state, format, limit)
             ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {

@@ -66,7 +66,7 @@ internal static class PurchaseOrderEndpoints
         string format = CsvFile.Json,
         int? limit = null)
     {
-        var problem = ListQuery.Validate(PurchaseOrderStore.States, state, format, paging.Offset, limit)
+        var problem = ListQuery.Validate(PurchaseOrderStore.States, state, format, limit)
             ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {

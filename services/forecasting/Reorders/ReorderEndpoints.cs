@@ -66,7 +66,7 @@ internal static class ReorderEndpoints
         string format = CsvFile.Json,
         int? limit = null)
     {
-        var problem = ListQuery.Validate(_states, state, format, paging.Offset, limit)
+        var problem = ListQuery.Validate(_states, state, format, limit)
             ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {

@@ -35,7 +35,7 @@ internal static class RestockingEndpoints
         CancellationToken cancellation,
         string? search = null,
         int limit = 50) =>
-        ListQuery.ValidatePage(CsvFile.Json, paging.Offset, limit, MaxPageSize) is { } problem
+        ListQuery.ValidatePage(CsvFile.Json, limit, MaxPageSize) is { } problem
             ? ApiErrors.Invalid(problem)
             : TypedResults.Ok(await paging.PageAsync(
                 await restocking.ReadAsync(search, paging.Offset, limit, cancellation),

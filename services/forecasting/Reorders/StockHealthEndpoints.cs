@@ -84,7 +84,7 @@ internal static class StockHealthEndpoints
         string format = CsvFile.Json,
         int? limit = null)
     {
-        var problem = ListQuery.Validate(StockHealthStore.States, state, format, paging.Offset, limit)
+        var problem = ListQuery.Validate(StockHealthStore.States, state, format, limit)
             ?? await selection.ValidateAsync(cancellation);
         if (problem is not null)
         {

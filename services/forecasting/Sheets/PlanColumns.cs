@@ -1,5 +1,6 @@
 using Ecom.Import;
 using Ecom.Import.Mappings;
+using F23.StringSimilarity;
 
 namespace Ecom.Forecasting.Sheets;
 
@@ -112,7 +113,7 @@ internal sealed class PlanColumns(string[] required, string[] optional)
 
     private static bool IsTypo(string name, string column) =>
         column.Length >= MinTypoLength && Math.Abs(name.Length - column.Length) <= 1
-        && (EditDistance.Between(name, column) == 1 || name.Order().SequenceEqual(column.Order()));
+        && (new Levenshtein().Distance(name, column) == 1 || name.Order().SequenceEqual(column.Order()));
 
     private static string GetImported(string field, string preset = "orders") =>
         string.Join('|', MappingFile.Presets.Single(mapping => mapping.Name == preset).Fields[field].Names);

@@ -38,8 +38,8 @@ internal static class SupplierEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<Supplier>>, ValidationProblem>> GetSuppliers(
         SupplierStore suppliers, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50) =>
-        paging.Offset < 0 || limit is < 1 or > MaxPageSize
-            ? ApiErrors.Invalid("limit", $"limit must be between 1 and {MaxPageSize}, skip at least 0.")
+        limit is < 1 or > MaxPageSize
+            ? ApiErrors.Invalid("limit", $"limit must be between 1 and {MaxPageSize}.")
             : TypedResults.Ok(paging.Page(await suppliers.ReadAsync(null, paging.Offset, limit, cancellation), limit));
 
     private static async Task<Results<Ok<Supplier>, ValidationProblem>> PutSupplier(

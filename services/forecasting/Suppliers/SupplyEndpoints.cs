@@ -41,7 +41,7 @@ internal static class SupplyEndpoints
         string? supplier = null,
         string? productId = null,
         int limit = 50) =>
-        ListQuery.ValidatePage(CsvFile.Json, paging.Offset, limit, MaxPageSize) is { } problem
+        ListQuery.ValidatePage(CsvFile.Json, limit, MaxPageSize) is { } problem
             ? ApiErrors.Invalid(problem)
             : TypedResults.Ok(await paging.PageAsync(
                 await supplies.ReadOwnAsync(supplier, productId, paging.Offset, limit, cancellation),

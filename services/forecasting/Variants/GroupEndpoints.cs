@@ -34,7 +34,7 @@ internal static class GroupEndpoints
         string format = CsvFile.Json,
         int? limit = null)
     {
-        if (ListQuery.ValidatePage(format, paging.Offset, limit, MaxPageSize) is { } problem)
+        if (ListQuery.ValidatePage(format, limit, MaxPageSize) is { } problem)
         {
             return ApiErrors.Invalid(problem);
         }

@@ -7,10 +7,6 @@ using Ecom.Hosting.OpenApi;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Changed = Microsoft.AspNetCore.Http.HttpResults.Results<
-    Microsoft.AspNetCore.Http.HttpResults.Ok<Ecom.Api.Fraud.Alert>,
-    Microsoft.AspNetCore.Http.HttpResults.ValidationProblem,
-    Microsoft.AspNetCore.Http.HttpResults.ProblemHttpResult>;
 
 namespace Ecom.Fraud.Alerts;
 
@@ -19,7 +15,6 @@ internal static class AlertEndpoints
 {
     private const string Resource = "alert";
     private const int MaxNoteLength = 2_000;
-    private const int MaxNameLength = 100;
 
     public static void MapAlerts(this IEndpointRouteBuilder app)
     {
@@ -41,25 +36,11 @@ internal static class AlertEndpoints
         alerts.MapGet("/{alertId:guid}/events", GetAlertEvents)
             .ProducesErrors(404)
             .WithSummary("Lists the history of an alert, oldest first.");
-        alerts.MapPost("/{alertId:guid}/ack", AcknowledgeAlert)
-            .Audited()
-            .ProducesErrors(404, 409, 412)
-            .WithSummary("Acknowledges an alert.");
-        alerts.MapPost("/{alertId:guid}/assign", AssignAlert)
-            .Audited()
-            .ProducesErrors(404, 409, 412)
-            .WithSummary("Assigns or unassigns an alert.");
         alerts.MapPost("/{alertId:guid}/resolve", ResolveAlert)
             .Audited()
             .ProducesErrors(404, 409, 412)
             .WithSummary("Closes an alert with an outcome.")
             .WithDescription("The outcomes confirmed_fraud and false_positive also label each payment of the alert.");
-        alerts.MapPost("/{alertId:guid}/close", CloseAlert)
-            .Audited()
-            .ProducesErrors(404, 409, 412)
-            .WithSummary("Closes an alert as fraud or as a false positive.")
-            .WithDescription(
-                "This is the same as resolving the alert with the outcome confirmed_fraud or false_positive.");
     }
 
     private static async Task<Results<Ok<Page<Alert>>, ValidationProblem>> GetAlerts(
@@ -168,70 +149,15 @@ internal static class AlertEndpoints
         return TypedResults.Ok(paging.Page([.. found.Select(EventResponse.From)], limit, one => one.Position));
     }
 
-    private static async Task<Changed> AcknowledgeAlert(
-        Guid alertId, AcknowledgeRequest? body, AlertStore alerts, HttpContext http, CancellationToken cancellation)
+    private static async Task<Results<Ok<Alert>, ValidationProblem, ProblemHttpResult>> ResolveAlert(
+        Guid alertId, ResolveRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation)
     {
-        if (ExpectedVersion.From(http.Request, body?.Version) is not { } expected)
+        if (body.Outcome is not { } outcome || !Outcome.All.Contains(outcome))
         {
-            return ChangeResponses.InvalidVersion();
+            return ApiErrors.Invalid("outcome", $"Required: one of {string.Join(", ", Outcome.All)}.");
         }
 
-        var change = await alerts.AcknowledgeAsync(alertId, expected, GetClientName(http), cancellation);
-        return change.ToResponse(expected, alert => alert.Version, Resource, http.Response);
-    }
-
-    private static async Task<Changed> AssignAlert(
-        Guid alertId, AssignRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation)
-    {
-        if (body.Assignee is { Length: 0 or > MaxNameLength })
-        {
-            return ApiErrors.Invalid("assignee", $"1 to {MaxNameLength} characters, or null for nobody.");
-        }
-
-        if (ExpectedVersion.From(http.Request, body.Version) is not { } expected)
-        {
-            return ChangeResponses.InvalidVersion();
-        }
-
-        var change = await alerts.AssignAsync(alertId, body.Assignee, expected, GetClientName(http), cancellation);
-        return change.ToResponse(expected, alert => alert.Version, Resource, http.Response);
-    }
-
-    private static Task<Changed> ResolveAlert(
-        Guid alertId, ResolveRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation) =>
-        body.Outcome is { } outcome && Outcome.All.Contains(outcome)
-            ? ResolveAsync(
-                alertId,
-                new(outcome, body.Note, body.ClearForDays) { OverrideDispute = body.OverrideDispute },
-                body.Version,
-                alerts,
-                http,
-                cancellation)
-            : Invalid("outcome", $"Required: one of {string.Join(", ", Outcome.All)}.");
-
-    private static Task<Changed> CloseAlert(
-        Guid alertId, CloseRequest body, AlertStore alerts, HttpContext http, CancellationToken cancellation) =>
-        body.Fraud is { } fraud
-            ? ResolveAsync(
-                alertId,
-                new(fraud ? Outcome.ConfirmedFraud : Outcome.FalsePositive, body.Note)
-                {
-                    OverrideDispute = body.OverrideDispute,
-                },
-                null,
-                alerts,
-                http,
-                cancellation)
-            : Invalid("fraud", "Required: true if it was fraud, else false.");
-
-    private static async Task<Changed> ResolveAsync(
-        Guid alertId,
-        Verdict verdict,
-        int? version,
-        AlertStore alerts,
-        HttpContext http,
-        CancellationToken cancellation)
-    {
+        var verdict = new Verdict(outcome, body.Note, body.ClearForDays) { OverrideDispute = body.OverrideDispute };
         if (!verdict.HasValidDays)
         {
             return ApiErrors.Invalid("clearForDays", Verdict.DaysRequirement);
@@ -242,17 +168,12 @@ internal static class AlertEndpoints
             return ApiErrors.Invalid("note", $"At most {MaxNoteLength} characters.");
         }
 
-        if (ExpectedVersion.From(http.Request, version) is not { } expected)
+        if (ExpectedVersion.From(http.Request, body.Version) is not { } expected)
         {
             return ChangeResponses.InvalidVersion();
         }
 
-        var change = await alerts.ResolveAsync(alertId, verdict, expected, GetClientName(http), cancellation);
+        var change = await alerts.ResolveAsync(alertId, verdict, expected, http.User.Identity!.Name!, cancellation);
         return change.ToResponse(expected, alert => alert.Version, Resource, http.Response);
     }
-
-    private static Task<Changed> Invalid(string field, string problem) =>
-        Task.FromResult<Changed>(ApiErrors.Invalid(field, problem));
-
-    private static string GetClientName(HttpContext http) => http.User.Identity!.Name!;
 }

@@ -3,25 +3,6 @@ using System.Text.Json;
 
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>A request to acknowledge an alert.</summary>
-/// <example>{"version": 1}</example>
-internal sealed record AcknowledgeRequest
-{
-    /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
-    public int? Version { get; init; }
-}
-
-/// <summary>A request to assign an alert.</summary>
-/// <example>{"assignee": "analyst-1", "version": 1}</example>
-internal sealed record AssignRequest
-{
-    /// <summary>The assignee, 1–100 characters. Null unassigns the alert.</summary>
-    public string? Assignee { get; init; }
-
-    /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
-    public int? Version { get; init; }
-}
-
 /// <summary>A request to close an alert with an outcome.</summary>
 /// <example>{"outcome": "false_positive", "note": "The customer confirmed the order.", "version": 1}</example>
 internal sealed record ResolveRequest
@@ -44,21 +25,6 @@ internal sealed record ResolveRequest
 
     /// <summary>The expected version of the alert. Omit it to accept any version.</summary>
     public int? Version { get; init; }
-}
-
-/// <summary>A request to close an alert as fraud or not fraud.</summary>
-/// <example>{"fraud": true, "note": "The cardholder did not make this payment."}</example>
-internal sealed record CloseRequest
-{
-    /// <summary>Required. Whether the alert's payments were fraudulent.</summary>
-    [Required]
-    public bool? Fraud { get; init; }
-
-    /// <summary>Set it to true to call payments genuine although a dispute or warning says that one is fraud.</summary>
-    public bool OverrideDispute { get; init; }
-
-    /// <summary>A comment of at most 2,000 characters.</summary>
-    public string? Note { get; init; }
 }
 
 /// <summary>A page of an alert's payments.</summary>

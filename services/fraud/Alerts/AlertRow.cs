@@ -146,8 +146,6 @@ internal static class AlertChange
 {
     public const string Occurred = "occurred";
     public const string Escalated = "escalated";
-    public const string Acknowledged = "acknowledged";
-    public const string Assigned = "assigned";
     public const string Resolved = "resolved";
     public const string Reopened = "reopened";
     public const string Merged = "merged";

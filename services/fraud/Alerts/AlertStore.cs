@@ -120,47 +120,6 @@ internal sealed class AlertStore(
         return await database.QueryAsync<AlertPayment>(Sql, new { alertId, after, limit }, cancellation);
     }
 
-    /// <summary>Marks an alert as acknowledged. Repeating it has no effect.</summary>
-    public Task<Change<Alert>> AcknowledgeAsync(
-        Guid alertId, ExpectedVersion expected, string by, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            update alerts set acknowledged_at = @now, acknowledged_by = @by, version = version + 1
-            where alert_id = @alertId
-            returning {AlertRow.Columns}
-            """;
-
-        return ChangeAsync(
-            alertId,
-            expected,
-            (connection, now) => connection.QuerySingleAsync<AlertRow>(
-                Sql, new { alertId, by, now = now.UtcDateTime }, cancellation),
-            row => row.AcknowledgedAt is not null,
-            AlertChange.Acknowledged,
-            by,
-            cancellation);
-    }
-
-    /// <summary>Assigns an alert, or unassigns it if the assignee is null.</summary>
-    public Task<Change<Alert>> AssignAsync(
-        Guid alertId, string? assignee, ExpectedVersion expected, string by, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            update alerts set assignee = @assignee, version = version + 1
-            where alert_id = @alertId
-            returning {AlertRow.Columns}
-            """;
-
-        return ChangeAsync(
-            alertId,
-            expected,
-            (connection, _) => connection.QuerySingleAsync<AlertRow>(Sql, new { alertId, assignee }, cancellation),
-            row => row.Assignee == assignee,
-            AlertChange.Assigned,
-            by,
-            cancellation);
-    }
-
     /// <summary>
     /// Closes an open alert with an outcome. A conclusive outcome labels each of its payments. Repeating it has no
     /// effect.
@@ -313,46 +272,6 @@ internal sealed class AlertStore(
         ? $"The alert was merged into its ring's alert, {other}, at {row.ClosedAt:O}."
         : $"The alert was closed as {row.Outcome} at {row.ClosedAt:O}. To correct that, send POST /v1/labels for its "
             + "payments.";
-
-    private async Task<Change<Alert>> ChangeAsync(
-        Guid alertId,
-        ExpectedVersion expected,
-        Func<NpgsqlConnection, DateTimeOffset, Task<AlertRow>> update,
-        Func<AlertRow, bool> isApplied,
-        string change,
-        string by,
-        CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenTransactionAsync(cancellation);
-        await LockStore.ShareErasureAsync(connection, cancellation);
-        var row = await LockAsync(connection, alertId, cancellation);
-        if (row is null)
-        {
-            return new Change<Alert>(ChangeResult.NotFound);
-        }
-
-        if (isApplied(row))
-        {
-            return new Change<Alert>(ChangeResult.Done, row.ToAlert());
-        }
-
-        if (expected.IsStale(row.Version))
-        {
-            return new Change<Alert>(ChangeResult.Stale, row.ToAlert());
-        }
-
-        if (row.State != AlertState.Open)
-        {
-            return new Change<Alert>(ChangeResult.Refused, row.ToAlert(), DescribeClosed(row));
-        }
-
-        var changed = await update(connection, clock.GetUtcNow());
-        await connection.AuditAsync($"alert:{alertId}", ToAudit(row), ToAudit(changed), cancellation);
-        await EventLogStore.LockAsync(connection, cancellation);
-        await PublishAsync(connection, [changed], change, by, cancellation);
-        await connection.CommitAsync(cancellation);
-        return new Change<Alert>(ChangeResult.Done, changed.ToAlert());
-    }
 
     private static Task<AlertRow?> LockAsync(
         NpgsqlConnection connection, Guid alertId, CancellationToken cancellation)

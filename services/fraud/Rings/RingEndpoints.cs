@@ -29,15 +29,13 @@ internal static class RingEndpoints
         RingReader rings,
         [AsParameters] PositionPaging paging,
         CancellationToken cancellation,
-        int? minCustomers = null,
-        [Description("Deprecated. Use minCustomers.")] int least = MinSize,
+        int minCustomers = MinSize,
         int limit = 100)
     {
         var problems = paging.Validate(limit);
-        if ((minCustomers ?? least) is < MinSize or > MaxSize)
+        if (minCustomers is < MinSize or > MaxSize)
         {
-            problems[minCustomers is null ? nameof(least) : nameof(minCustomers)] =
-                [$"Must be between {MinSize} and {MaxSize}."];
+            problems[nameof(minCustomers)] = [$"Must be between {MinSize} and {MaxSize}."];
         }
 
         if (problems.Count > 0)
@@ -45,7 +43,7 @@ internal static class RingEndpoints
             return ApiErrors.Invalid(problems);
         }
 
-        var found = await rings.ListAsync(minCustomers ?? least, paging.Position, limit, cancellation);
+        var found = await rings.ListAsync(minCustomers, paging.Position, limit, cancellation);
         return TypedResults.Ok(paging.Page(found, limit, one => one.Position));
     }
 

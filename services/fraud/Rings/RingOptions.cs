@@ -24,12 +24,10 @@ internal sealed class RingOptions
     /// The maximum number of customers that one device links, such as a tablet in a store. 0 disables device links.
     /// </summary>
     [Range(0, 1_000)]
-    [FormerName("MostCustomersPerDevice")]
     public int MaxCustomersPerDevice { get; init; } = 50;
 
     /// <summary>The maximum number of customers that one card links. 0 disables card links.</summary>
     [Range(0, 1_000)]
-    [FormerName("MostCustomersPerCard")]
     public int MaxCustomersPerCard { get; init; } = 50;
 
     /// <summary>
@@ -37,17 +35,14 @@ internal sealed class RingOptions
     /// disables address links.
     /// </summary>
     [Range(0, 1_000)]
-    [FormerName("MostCustomersPerAddress")]
     public int MaxCustomersPerAddress { get; init; } = 20;
 
     /// <summary>The maximum size of a ring. Rings that would exceed it together stay separate.</summary>
     [Range(2, 1_000)]
-    [FormerName("MostCustomers")]
     public int MaxCustomers { get; init; } = 200;
 
     /// <summary>The number of customers from which a ring's alerts merge into one.</summary>
     [Range(2, 1_000)]
-    [FormerName("CampaignFrom")]
     public int MinCampaignCustomers { get; init; } = 3;
 
     /// <summary>

@@ -32,14 +32,12 @@ internal static class RuleEndpoints
         group.MapPost("", PostRule)
             .WithBodyLimit(BodyLimits.MiB)
             .Audited()
-            .WithSummary("Drafts a new rule or the next version of a rule.")
-            .WithDescription(
-                "Provide the condition either as text in the when field or as JSON in the expression field.");
+            .WithSummary("Drafts a new rule or the next version of a rule.");
         group.MapPost("/validate", ValidateRule)
             .WithBodyLimit(BodyLimits.MiB)
             .WithSummary("Validates a condition, or the points of a graded rule.")
             .WithDescription(
-                "The response has either the errors with their positions, or the condition in text and JSON form "
+                "The response has either the errors with their positions, or the normalized condition "
                 + "with its evaluation cost.");
         group.MapPost("/explain", ExplainRule)
             .WithBodyLimit(BodyLimits.MiB)
@@ -107,8 +105,7 @@ internal static class RuleEndpoints
         ClaimsPrincipal user,
         CancellationToken cancellation)
     {
-        var condition =
-            await linter.LintAsync(CompiledCondition.Compile(request.When, request.Expression), cancellation);
+        var condition = await linter.LintAsync(CompiledCondition.Compile(request.When), cancellation);
         var definition = new RuleDefinition
         {
             When = condition.When,
@@ -171,14 +168,14 @@ internal static class RuleEndpoints
     private static async Task<Results<Ok<ValidationResponse>, ValidationProblem>> ValidateRule(
         ConditionRequest request, RuleLinter linter, CancellationToken cancellation)
     {
-        if (request is { Points: not null } and not { When: null, Expression: null })
+        if (request is { Points: not null, When: not null })
         {
             return ApiErrors.Invalid("points", "Send either a condition or points.");
         }
 
         var compiled = request.Points is { } points
             ? CompiledCondition.CompilePoints(points)
-            : CompiledCondition.Compile(request.When, request.Expression);
+            : CompiledCondition.Compile(request.When);
         var response = ValidationResponse.From(await linter.LintAsync(compiled, cancellation));
         return TypedResults.Ok(response with { Warnings = RuleLinter.FindWarnings(compiled.When) });
     }
@@ -186,7 +183,7 @@ internal static class RuleEndpoints
     private static async Task<Results<Ok<Explanation>, ValidationProblem, ProblemHttpResult>> ExplainRule(
         ExplainRequest request, RuleStore store, DecisionStore decisions, CancellationToken cancellation)
     {
-        var condition = CompiledCondition.Compile(request.When, request.Expression);
+        var condition = CompiledCondition.Compile(request.When);
         if (request.Code is { } code)
         {
             if (await store.FindAsync(code, request.Version ?? 0, cancellation) is not { } rule)
@@ -237,11 +234,9 @@ internal static class RuleEndpoints
             return NotFound();
         }
 
-        var condition = CompiledCondition.Compile(rule.When);
         return TypedResults.Ok(new RuleVersionResponse
         {
             Rule = rule,
-            Expression = condition.Rule is { } read ? ExpressionJson.ToElement(read.Expression) : null,
             Shadow = await shadows.CountAsync(rule, cancellation),
         });
     }

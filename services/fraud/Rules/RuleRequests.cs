@@ -11,16 +11,13 @@ using Ecom.Rules.Syntax;
 
 namespace Ecom.Fraud.Rules;
 
-/// <summary>A rule condition, as text or as JSON.</summary>
+/// <summary>A rule condition.</summary>
 /// <example>{"when": "amount >= 100000 and card_country != billing_country"}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ConditionRequest
 {
-    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
+    /// <summary>The condition.</summary>
     public string? When { get; init; }
-
-    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
-    public JsonElement? Expression { get; init; }
 
     /// <summary>The points of a graded rule, to validate instead of a condition.</summary>
     public string? Points { get; init; }
@@ -32,21 +29,11 @@ internal sealed record CompiledCondition(string When, CompiledRule? Rule, IReadO
     /// <summary>The type of the expression's value.</summary>
     public RuleType Type { get; private init; } = RuleType.Boolean;
 
-    /// <summary>Compiles the JSON form if it is provided, and otherwise the text form.</summary>
-    public static CompiledCondition Compile(string? when, JsonElement? expression = null)
+    /// <summary>Compiles a condition, and keeps its text exactly as its author wrote it.</summary>
+    public static CompiledCondition Compile(string? when)
     {
-        CompiledRule? rule;
-        IReadOnlyList<Diagnostic> diagnostics;
-        if (expression is not { } json)
-        {
-            // Keep the text exactly as its author wrote it.
-            RuleSchema.GetLanguage(when ?? "").TryCompile(when ?? "", out rule, out diagnostics);
-            return new CompiledCondition(when ?? "", rule, diagnostics);
-        }
-
-        var text = JsonParser.TryParse(json, RuleLimits.Default, out var tree, out _) ? ExpressionText.Write(tree) : "";
-        RuleSchema.GetLanguage(text).TryCompile(json, out rule, out diagnostics);
-        return new CompiledCondition(rule is null ? "" : text, rule, diagnostics);
+        RuleSchema.GetLanguage(when ??= "").TryCompile(when, out var rule, out var diagnostics);
+        return new CompiledCondition(when, rule, diagnostics);
     }
 
     /// <summary>Compiles the numeric expression of a graded rule.</summary>
@@ -67,7 +54,6 @@ internal static class ValidationResponseExtensions
             Valid = condition.Rule is not null,
             Diagnostics = condition.Diagnostics,
             When = condition.Rule is { } rule ? ExpressionText.Write(rule.Expression) : null,
-            Expression = condition.Rule is { } tree ? ExpressionJson.ToElement(tree.Expression) : null,
             Cost = condition.Rule?.Cost,
             Features = condition.Rule?.Features ?? [],
             Lists = condition.Rule?.Lists ?? [],
@@ -117,11 +103,8 @@ internal static class FeatureResponseExtensions
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record DraftRequest
 {
-    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
+    /// <summary>The condition.</summary>
     public string? When { get; init; }
-
-    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
-    public JsonElement? Expression { get; init; }
 
     /// <summary>The code of the rule. A new code creates a new rule.</summary>
     [Required]
@@ -157,11 +140,8 @@ internal sealed record DraftRequest
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 internal sealed record ExplainRequest
 {
-    /// <summary>The condition as text. Provide either this or <see cref="Expression"/>.</summary>
+    /// <summary>The condition.</summary>
     public string? When { get; init; }
-
-    /// <summary>The condition as JSON. Provide either this or <see cref="When"/>.</summary>
-    public JsonElement? Expression { get; init; }
 
     /// <summary>The code of a stored rule to explain instead of a condition. Requires <see cref="Version"/>.</summary>
     public string? Code { get; init; }

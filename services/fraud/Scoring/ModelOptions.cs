@@ -14,7 +14,6 @@ internal sealed class ModelOptions
 
     /// <summary>The minimum number of payments since the model was promoted before drift is reported.</summary>
     [Range(50, 1_000_000)]
-    [FormerName("LeastPayments")]
     public int MinDriftPayments { get; init; } = 1_000;
 
     /// <summary>
@@ -39,6 +38,5 @@ internal sealed class ModelOptions
 
     /// <summary>The maximum number of payments from one week that are evaluated against their labels.</summary>
     [Range(100, 10_000_000)]
-    [FormerName("JudgedPayments")]
     public int MaxEvaluatedPayments { get; init; } = 100_000;
 }

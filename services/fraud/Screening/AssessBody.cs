@@ -145,7 +145,7 @@ internal sealed class AssessBody
                 ? _productFields.Read(
                     line, name => RejectName(_productFields, $"{path}.", name), name => _ignored.Add($"{path}.{name}"))
                 : [];
-            if (TryConvert(fields, typeof(AssessedProduct)) is AssessedProduct { IsRight: true } product)
+            if (TryConvert(fields, typeof(AssessedProduct)) is AssessedProduct product && product.IsValid())
             {
                 products.Add(product);
             }

@@ -329,7 +329,7 @@ internal sealed record AssessRequest
             problems.TryAdd(field, [$"Must be {wanted}."]);
         }
 
-        if (Goods?.Count > AssessedProduct.MaxCount || Goods?.All(product => product?.IsRight == true) == false)
+        if (Goods?.Count > AssessedProduct.MaxCount || Goods?.All(product => product?.IsValid() == true) == false)
         {
             problems.TryAdd("goods", [AssessedProduct.Requirement]);
         }

@@ -34,8 +34,7 @@ internal sealed record AssessedProduct
     /// <summary>Whether the product is a gift card.</summary>
     public bool GiftCard { get; init; }
 
-    /// <summary>Deprecated. The service computes this value, and ignores it in a request.</summary>
-    public bool IsRight => ProductId is { Length: <= CleanText.MaxIdLength } && Quantity is > 0 and <= MaxQuantity
+    public bool IsValid() => ProductId is { Length: <= CleanText.MaxIdLength } && Quantity is > 0 and <= MaxQuantity
         && UnitPrice is >= 0 and <= MaxPrice;
 
     /// <summary>Converts the product to an order line. A fractional quantity counts as one piece.</summary>

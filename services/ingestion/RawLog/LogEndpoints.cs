@@ -46,7 +46,6 @@ internal static class LogEndpoints
         HttpContext context,
         LogReader log,
         [AsParameters] Paging paging,
-        [Description(Paging.Deprecated)] string? after,
         string? kinds,
         CancellationToken cancellation,
         int limit = 2_000,
@@ -54,7 +53,7 @@ internal static class LogEndpoints
         bool orderChanges = false,
         bool anonymousInteractions = true)
     {
-        if (!LogCursor.TryParse(string.IsNullOrEmpty(paging.Cursor) ? after : paging.Cursor, out var cursor))
+        if (!LogCursor.TryParse(paging.Cursor, out var cursor))
         {
             await ApiErrors.Create(
                 StatusCodes.Status400BadRequest,

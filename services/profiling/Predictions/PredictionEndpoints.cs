@@ -52,14 +52,14 @@ internal static class PredictionEndpoints
             int limit = 50)
     {
         if (!ScoredCustomerStore.Orders.Contains(sort) || format is not (CsvFile.Json or CsvFile.Csv)
-            || paging.Offset < 0 || limit is < 1 or > MaxLimit)
+            || limit is < 1 or > MaxLimit)
         {
             return ApiErrors.Invalid(new FieldErrors
             {
                 ["query"] =
                 [
                     $"sort {string.Join(", ", ScoredCustomerStore.Orders)}; format json or csv; "
-                        + $"skip at least 0; limit 1 to {MaxLimit}.",
+                        + $"limit 1 to {MaxLimit}.",
                 ],
             });
         }

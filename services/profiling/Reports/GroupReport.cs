@@ -21,14 +21,14 @@ internal static class GroupReport
     {
         string[] names = [.. by.Split(',', StringSplitOptions.TrimEntries).Distinct()];
         if (names.Length > MaxGroupings || names.Except(Grouping.Names).Any()
-            || paging.Offset < 0 || limit is < 1 or > MaxLimit || format is not (CsvFile.Json or CsvFile.Csv))
+            || limit is < 1 or > MaxLimit || format is not (CsvFile.Json or CsvFile.Csv))
         {
             return ApiErrors.Invalid(new FieldErrors
             {
                 ["query"] =
                 [
                     $"by up to {MaxGroupings} of {string.Join(", ", Grouping.Names)}, separated by commas; "
-                        + $"skip at least 0; limit 1 to {MaxLimit}; format json or csv.",
+                        + $"limit 1 to {MaxLimit}; format json or csv.",
                 ],
             });
         }

@@ -84,17 +84,15 @@ internal static class ReportEndpoints
             ReportStore reports,
             CancellationToken cancellation,
             int days = 90,
-            int? minCustomers = null,
-            [Description("Deprecated. Use minCustomers.")] int fewest = 20,
+            int minCustomers = 20,
             string format = CsvFile.Json)
     {
-        minCustomers ??= fewest;
         if (days is < 1 or > MaxDays || minCustomers < 1 || format is not (CsvFile.Json or CsvFile.Csv))
         {
             return Invalid($"days 1 to {MaxDays}; minCustomers at least 1; format json or csv.");
         }
 
-        var rows = await reports.ReadSecondOrdersAsync(days, minCustomers.Value, cancellation);
+        var rows = await reports.ReadSecondOrdersAsync(days, minCustomers, cancellation);
         var all = rows.Single(row => row.ProductId is null);
         var products = SecondOrders.Compare(all, [.. rows.Where(row => row.ProductId is not null)]);
         return format == CsvFile.Json

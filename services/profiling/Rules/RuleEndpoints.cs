@@ -45,7 +45,7 @@ internal static class RuleEndpoints
         SegmentStore store,
         CancellationToken cancellation)
     {
-        if (query.Validate(paging.Offset) is { } error)
+        if (query.Validate() is { } error)
         {
             return Invalid(error);
         }

@@ -34,12 +34,12 @@ internal sealed record RuleQuery(
     private static readonly string[] _sortOrders = ["confidence", "lift", "support", "evidence"];
 
     /// <summary>Returns the validation error, or null if the query is valid.</summary>
-    public string? Validate(int offset)
+    public string? Validate()
     {
-        if (offset < 0 || Limit is < 1 or > MaxLimit || !_sortOrders.Contains(Sort) || !RuleSource.All.Contains(Source)
+        if (Limit is < 1 or > MaxLimit || !_sortOrders.Contains(Sort) || !RuleSource.All.Contains(Source)
             || !RuleItems.All.Contains(Between))
         {
-            return $"limit 1 to {MaxLimit}, skip at least 0, sort one of {string.Join(", ", _sortOrders)}, "
+            return $"limit 1 to {MaxLimit}, sort one of {string.Join(", ", _sortOrders)}, "
                 + $"source one of {string.Join(", ", RuleSource.All)}, between one of "
                 + $"{string.Join(", ", RuleItems.All)}.";
         }

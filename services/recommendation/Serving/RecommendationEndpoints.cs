@@ -9,8 +9,6 @@ namespace Ecom.Recommendation.Serving;
 /// <summary>Endpoints that serve recommendations to storefronts.</summary>
 internal static class RecommendationEndpoints
 {
-    private static readonly string[] _similarParameters = ["count", "strict", "preview", PageAccess.KeyParameter];
-
     public static void MapRecommendations(this IEndpointRouteBuilder app)
     {
         app.MapGet("/v1/recommendations", GetRecommendations)
@@ -32,33 +30,17 @@ internal static class RecommendationEndpoints
             .ProducesProblem(StatusCodes.Status404NotFound)
             .IgnoreUnknownParameters()
             .RequireScope(Scopes.Ops, Scopes.Read, Scopes.Merchandising);
-        app.MapGet("/v1/products/{productId}/similar", GetSimilar)
-            .WithParameter("count", "The number of products to return.")
-            .WithParameter("preview", "Set to true if no visitor will see the response, to exclude it from metrics.")
-            .WithSummary("Returns products that are related to a product.")
-            .IgnoreUnknownParameters()
-            .RequireScope(Scopes.Read, Scopes.Collect, Scopes.Recommend, Scopes.View)
-            .WithShortPath()
-            .AllowPages();
     }
 
-    private static Task<Results<Utf8Response, ValidationProblem, ProblemHttpResult>> GetRecommendations(
+    private static async Task<Results<Utf8Response, ValidationProblem, ProblemHttpResult>> GetRecommendations(
         Recommendations recommendations,
         RequestValidator validator,
         CurrentSettings settings,
         HttpRequest http,
-        [AsParameters] RecommendationQuery query) => RespondAsync(recommendations, validator, settings, http, query);
-
-    private static async Task<Results<Utf8Response, ValidationProblem, ProblemHttpResult>> RespondAsync(
-        Recommendations recommendations,
-        RequestValidator validator,
-        CurrentSettings settings,
-        HttpRequest http,
-        RecommendationQuery query,
-        string[]? known = null)
+        [AsParameters] RecommendationQuery query)
     {
         (query, var allowed) = RequestValidator.Restrict(query, http.HttpContext.User);
-        return validator.Validate(query, http.Query, known ?? allowed, settings.Now, out var problem) is { } request
+        return validator.Validate(query, http.Query, allowed, settings.Now, out var problem) is { } request
             ? await recommendations.RecommendAsync(request)
             : TypedResults.Problem(problem!);
     }
@@ -98,27 +80,4 @@ internal static class RecommendationEndpoints
 
     public static ProblemHttpResult UnknownProduct(string productId) => ApiErrors.NotFound(
         "Unknown product", $"Neither the catalogue nor the model knows product \"{productId}\".");
-
-    private static Task<Results<Utf8Response, ValidationProblem, ProblemHttpResult>> GetSimilar(
-        Recommendations recommendations,
-        RequestValidator validator,
-        CurrentSettings settings,
-        HttpRequest http,
-        string productId,
-        int? count = null,
-        bool? strict = null,
-        bool? preview = null) => RespondAsync(
-            recommendations,
-            validator,
-            settings,
-            http,
-            new RecommendationQuery
-            {
-                Placement = "product",
-                ProductId = productId,
-                Count = count,
-                Strict = strict,
-                Preview = preview,
-            },
-            _similarParameters);
 }

@@ -52,8 +52,8 @@ public sealed record PriceAdvice
     public long? MarketPrice { get; init; }
 
     /// <summary>
-    /// What ruled out a price with a higher expected margin: market, min_margin, stock, tried_prices, max_change,
-    /// min_chance or max_units. Null if nothing did.
+    /// What ruled out a price with a higher expected margin: market, min_margin, stock, tried_prices, max_change or
+    /// min_chance. Null if nothing did.
     /// </summary>
     public string? Limit { get; init; }
 

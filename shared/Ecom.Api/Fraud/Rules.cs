@@ -200,9 +200,6 @@ public sealed record ValidationResponse
     /// <summary>The condition as normalized text, or null if it is invalid.</summary>
     public required string? When { get; init; }
 
-    /// <summary>The condition as JSON, or null if it is invalid.</summary>
-    public required JsonElement? Expression { get; init; }
-
     /// <summary>The cost of evaluating the condition, or null if it is invalid.</summary>
     public required RuleCost? Cost { get; init; }
 
@@ -217,9 +214,6 @@ public sealed record ValidationResponse
 public sealed record RuleVersionResponse
 {
     public required StoredRule Rule { get; init; }
-
-    /// <summary>The condition as JSON, or null if it uses features that no longer exist.</summary>
-    public required JsonElement? Expression { get; init; }
 
     /// <summary>The results since the version entered shadow mode, or null if it never did.</summary>
     public required ShadowCounts? Shadow { get; init; }

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Ecom.Hosting.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -26,7 +27,7 @@ internal sealed partial class DelayedShutdown(
     public static void AddTo(WebApplicationBuilder builder)
     {
         var section = builder.Configuration.GetSection(ShutdownOptions.Section);
-        builder.Services.AddOptions<ShutdownOptions>().Bind(section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<ShutdownOptions>().BindSettings(ShutdownOptions.Section);
         if (section.Get<ShutdownOptions>()?.Delay > TimeSpan.Zero)
         {
             builder.Services.AddSingleton<DelayedShutdown>()

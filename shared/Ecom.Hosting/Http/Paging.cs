@@ -13,13 +13,8 @@ namespace Ecom.Hosting.Http;
 /// </summary>
 public class Paging
 {
-    /// <summary>The description of the parameters that <c>cursor</c> replaces.</summary>
-    public const string Deprecated = "Deprecated. Use cursor.";
-
     /// <summary>The response header with the number of items on all pages.</summary>
     public const string TotalHeader = "X-Total-Count";
-
-    private static readonly string[] _startParameters = ["cursor", "skip", "after", "before"];
 
     /// <summary>The current request and its response.</summary>
     public required HttpContext Context { get; init; }
@@ -31,7 +26,7 @@ public class Paging
     public string? Cursor { get; init; }
 
     /// <summary>Returns the validation errors by parameter name. It is empty if the request is valid.</summary>
-    public virtual FieldErrors Validate(int limit, int maxLimit = 500) =>
+    public FieldErrors Validate(int limit, int maxLimit = 500) =>
         limit >= 1 && limit <= maxLimit ? [] : new() { [nameof(limit)] = [$"Must be between 1 and {maxLimit}."] };
 
     /// <summary>States the number of items on all pages.</summary>
@@ -49,7 +44,7 @@ public class Paging
     {
         var text = string.Create(CultureInfo.InvariantCulture, $"{cursor}");
         var request = Context.Request;
-        var kept = request.Query.Where(one => !_startParameters.Contains(one.Key, StringComparer.OrdinalIgnoreCase));
+        var kept = request.Query.Where(one => !one.Key.Equals("cursor", StringComparison.OrdinalIgnoreCase));
         var query = new QueryBuilder(kept) { { "cursor", text } };
         Context.Response.Headers.Link = $"<{request.PathBase.Add(request.Path).ToUriComponent()}{query}>; rel=\"next\"";
         return text;
@@ -66,13 +61,8 @@ public class Paging
 /// <summary>Pages a list whose cursor is the number of items on the earlier pages.</summary>
 public sealed class OffsetPaging : Paging
 {
-    /// <summary>Deprecated. Use cursor.</summary>
-    [FromQuery(Name = "skip")]
-    [Description(Deprecated)]
-    public int? Skip { get; init; }
-
     /// <summary>The number of items before the page.</summary>
-    public int Offset => (int?)ParseCursor(int.MaxValue) ?? Skip ?? 0;
+    public int Offset => (int?)ParseCursor(int.MaxValue) ?? 0;
 
     /// <summary>Returns the items, and links to the next page if this one is full.</summary>
     public IReadOnlyList<T> Page<T>(IReadOnlyList<T> items, int limit)
@@ -85,25 +75,8 @@ public sealed class OffsetPaging : Paging
 /// <summary>Pages a list whose cursor is the sequence number of the last item that was read.</summary>
 public sealed class PositionPaging : Paging
 {
-    /// <summary>Deprecated. Use cursor.</summary>
-    [FromQuery(Name = "after")]
-    [Description(Deprecated)]
-    public long? After { get; init; }
-
     /// <summary>The sequence number after which the page starts.</summary>
-    public long Position => ParseCursor(long.MaxValue) ?? After ?? 0;
-
-    /// <inheritdoc/>
-    public override FieldErrors Validate(int limit, int maxLimit = 500)
-    {
-        var errors = base.Validate(limit, maxLimit);
-        if (Position < 0)
-        {
-            errors["after"] = ["Must be 0, or a value of next."];
-        }
-
-        return errors;
-    }
+    public long Position => ParseCursor(long.MaxValue) ?? 0;
 
     /// <summary>Returns the response body, and links to the next page if this one is full.</summary>
     public Page<T> Page<T>(IReadOnlyList<T> items, int limit, Func<T, long> getPosition)
@@ -116,13 +89,8 @@ public sealed class PositionPaging : Paging
 /// <summary>Pages a list whose cursor is the id of the last item that was read.</summary>
 public sealed class KeyPaging : Paging
 {
-    /// <summary>Deprecated. Use cursor.</summary>
-    [FromQuery(Name = "after")]
-    [Description(Deprecated)]
-    public string? After { get; init; }
-
     /// <summary>The id after which the page starts. It is empty for the first page.</summary>
-    public string Key => string.IsNullOrEmpty(Cursor) ? After ?? "" : Cursor;
+    public string Key => Cursor ?? "";
 }
 
 /// <summary>A page of a list that grows at its end.</summary>

@@ -1,4 +1,5 @@
 using Ecom.Hosting.Keys;
+using Ecom.Hosting.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.HttpOverrides;
@@ -18,7 +19,7 @@ internal static class Proxies
         services.AddSingleton<UntrustedProxyCheck>()
             .AddHealthChecks().AddCheck<UntrustedProxyCheck>("proxy", tags: ["ready"]);
         services.AddSingleton<IValidateOptions<ProxyOptions>, ProxyOptions.Validator>();
-        services.AddOptions<ProxyOptions>().BindConfiguration(ProxyOptions.Section).ValidateOnStart()
+        services.AddOptions<ProxyOptions>().BindSettings(ProxyOptions.Section)
             .PostConfigure<IConfiguration>((proxy, configuration) => proxy.PublicUrl =
                 new[] { configuration[$"{service}:PublicUrl"], proxy.PublicUrl }
                     .FirstOrDefault(url => !string.IsNullOrWhiteSpace(url))

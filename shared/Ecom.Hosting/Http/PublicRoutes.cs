@@ -20,7 +20,7 @@ internal static class PublicRoutes
             ],
             ["PUT /v1/products/*"]),
         ["recommendation"] = (
-            ["/v1/recommendations", "/v1/recommendations/batch", "/v1/recommendations/rank", "/v1/products/*/similar"],
+            ["/v1/recommendations", "/v1/recommendations/batch", "/v1/recommendations/rank"],
             ["POST /v1/feedback", "GET /v1/ratings"]),
         ["fraud"] = ([], ["POST /v1/assess", "POST /v1/decisions/*/bank-result"]),
     };

@@ -1,3 +1,4 @@
+using Ecom.Hosting.Settings;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
@@ -10,8 +11,7 @@ internal static class ApiKeyExtensions
 {
     public static void AddApiKeys(this WebApplicationBuilder builder)
     {
-        builder.Services.AddOptions<ApiKeyOptions>()
-            .BindConfiguration(ApiKeyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<ApiKeyOptions>().BindSettings(ApiKeyOptions.Section);
         builder.Services.AddHosted<ApiKeys>();
 
         // AddAuthentication would also load the data protection key ring, which only cookies need.

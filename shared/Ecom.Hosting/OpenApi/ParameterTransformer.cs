@@ -28,7 +28,6 @@ internal sealed class ParameterTransformer : IOpenApiOperationTransformer
             parameter.Description ??=
                 (property is null ? null : XmlComments.GetDescription(property))
                 ?? _conventions.GetValueOrDefault(name);
-            parameter.Deprecated = Deprecation.AppliesTo(property, parameter.Description);
         }
 
         if (operation.Responses!.GetValueOrDefault("200") is OpenApiResponse success)

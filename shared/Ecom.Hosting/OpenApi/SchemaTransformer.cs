@@ -138,7 +138,6 @@ internal sealed class SchemaTransformer : IOpenApiSchemaTransformer
         if (!isReference)
         {
             schema.Description = description;
-            schema.Deprecated = Deprecation.AppliesTo(property, description);
             if (property.IsDefined(typeof(RequiredAttribute)))
             {
                 schema.Type &= ~JsonSchemaType.Null;

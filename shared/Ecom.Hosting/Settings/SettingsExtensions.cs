@@ -1,47 +1,34 @@
-using System.Reflection;
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Hosting.Settings;
 
-/// <summary>Reads settings under their current names and under those of <see cref="FormerNameAttribute"/>.</summary>
+/// <summary>Reads settings, and refuses unknown ones, which would otherwise seem to be in effect.</summary>
 public static class SettingsExtensions
 {
-    /// <summary>Binds options to a configuration section, accepting former names.</summary>
-    public static OptionsBuilder<T> BindSettings<T>(
-        this OptionsBuilder<T> options, string section, Action<BinderOptions>? configureBinder = null)
+    /// <summary>Binds options to a section, and validates them when the service starts.</summary>
+    public static OptionsBuilder<T> BindSettings<T>(this OptionsBuilder<T> options, string section)
         where T : class =>
-        options.Configure<IConfiguration>((settings, configuration) =>
-            configuration.GetSettings<T>(section).Bind(settings, configureBinder));
+        options.Configure<IConfiguration>((bound, configuration) => configuration.GetSettings<T>(section).Bind(bound))
+            .ValidateDataAnnotations().ValidateOnStart();
 
-    /// <summary>
-    /// Returns a copy of a section in which former names are replaced by current ones. If both names are set, in any
-    /// sources, the current one wins.
-    /// </summary>
-    public static IConfigurationSection GetSettings<T>(this IConfiguration configuration, string section)
+    /// <summary>Returns the settings of a section.</summary>
+    /// <exception cref="OptionsValidationException">One is unknown. The message names the nearest one.</exception>
+    public static IConfiguration GetSettings<T>(this IConfiguration configuration, string section)
     {
-        var settings = configuration.GetSection(section).AsEnumerable()
-            .Where(setting => setting.Value is not null)
-            .ToDictionary(StringComparer.OrdinalIgnoreCase);
-
-        // A section has no value of its own. An unrelated environment variable, such as FRAUD, can give it one.
-        settings.Remove(section);
-        foreach (var (former, current) in FindRenamedKeys(typeof(T), section))
-        {
-            if (settings.Remove(former, out var value))
-            {
-                settings.TryAdd(current, value);
-            }
-        }
-
-        return new ConfigurationBuilder().AddInMemoryCollection(settings).Build().GetSection(section);
+        // The copy lacks the section's own value, which an unrelated environment variable such as FRAUD can give it.
+        var settings = configuration.GetSection(section).AsEnumerable(makePathsRelative: true)
+            .Where(setting => setting.Value is not null).ToArray();
+        string[] unknown =
+        [
+            .. from setting in settings
+            let nearest = string.Join(':', SettingNames.FindNearest(typeof(T), setting.Key.Split(':')))
+            where setting.Value != "" && !nearest.Equals(setting.Key, StringComparison.OrdinalIgnoreCase)
+            select $"{section}:{setting.Key} is not a setting. The nearest one is {section}:{nearest}.",
+        ];
+        return unknown is []
+            ? new ConfigurationBuilder().AddInMemoryCollection(settings).Build()
+            : throw new OptionsValidationException(section, typeof(T), unknown);
     }
-
-    private static IEnumerable<(string Former, string Current)> FindRenamedKeys(Type options, string path) =>
-        options.GetProperties().SelectMany(property =>
-            property.GetCustomAttribute<FormerNameAttribute>() is { } former
-                ? [($"{path}:{former.Name}", $"{path}:{property.Name}")]
-                : property.PropertyType.Assembly == options.Assembly
-                    ? FindRenamedKeys(property.PropertyType, $"{path}:{property.Name}")
-                    : []);
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Ecom.Hosting.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Configuration;
@@ -40,8 +41,7 @@ internal static class TelemetryExtensions
     public static void AddTelemetry(this WebApplicationBuilder builder, string service)
     {
         var options = builder.Configuration.GetSection(TelemetryOptions.Section).Get<TelemetryOptions>() ?? new();
-        builder.Services.AddOptions<TelemetryOptions>()
-            .BindConfiguration(TelemetryOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<TelemetryOptions>().BindSettings(TelemetryOptions.Section);
 
         builder.Services.AddSingleton(services => new LateSpans(
             services.GetRequiredService<IOptions<TelemetryOptions>>(), TimeProvider.System));

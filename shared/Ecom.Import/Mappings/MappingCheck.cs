@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using F23.StringSimilarity;
 
 namespace Ecom.Import.Mappings;
 
@@ -30,7 +31,7 @@ public static class MappingCheck
             .Concat(mapping.Extract.Keys).Concat(mapping.Capitals.Keys).Concat(mapping.Scale.Keys);
         if (named.FirstOrDefault(target => !Targets.IsKnown(target)) is { } unknown)
         {
-            var nearest = Targets.All.MinBy(known => EditDistance.Between(known, unknown));
+            var nearest = Targets.All.MinBy(known => new Levenshtein().Distance(known, unknown.ToLowerInvariant()));
             throw new SetupException(
                 $"{path}, {mapping.Name}: there is no field '{unknown}'. The nearest is '{nearest}'.");
         }

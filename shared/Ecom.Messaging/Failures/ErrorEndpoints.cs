@@ -51,7 +51,6 @@ internal static class ErrorEndpoints
         string? queue,
         string? type,
         [AsParameters] Paging paging,
-        [Description(Paging.Deprecated)] string? before,
         CancellationToken cancellation,
         string state = ParkedMessage.Parked,
         int limit = 50)
@@ -62,7 +61,7 @@ internal static class ErrorEndpoints
         }
 
         long? position = null;
-        if ((NullIfBlank(paging.Cursor) ?? before) is { Length: > 0 } cursor)
+        if (NullIfBlank(paging.Cursor) is { } cursor)
         {
             if (!long.TryParse(cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var value))
             {

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using Ecom.Rules.Syntax;
+using F23.StringSimilarity;
 
 namespace Ecom.Rules.Checking;
 
@@ -121,34 +122,9 @@ public sealed class FeatureSchema
     public static string? FindNearest(string name, IEnumerable<string> known)
     {
         var nearest = known
-            .Select(other => (Name: other, Distance: Distance(name, other)))
+            .Select(other => (Name: other, Distance: (int)new Levenshtein().Distance(name, other)))
             .DefaultIfEmpty((Name: "", Distance: int.MaxValue))
             .MinBy(candidate => candidate.Distance);
         return nearest.Distance <= Math.Max(2, name.Length / 4) ? nearest.Name : null;
-    }
-
-    // The Levenshtein distance, computed with a single row.
-    private static int Distance(string one, string other)
-    {
-        var row = new int[other.Length + 1];
-        for (var j = 0; j <= other.Length; j++)
-        {
-            row[j] = j;
-        }
-
-        for (var i = 1; i <= one.Length; i++)
-        {
-            var diagonal = row[0];
-            row[0] = i;
-            for (var j = 1; j <= other.Length; j++)
-            {
-                var above = row[j];
-                row[j] = Math.Min(
-                    Math.Min(row[j] + 1, row[j - 1] + 1), diagonal + (one[i - 1] == other[j - 1] ? 0 : 1));
-                diagonal = above;
-            }
-        }
-
-        return row[^1];
     }
 }

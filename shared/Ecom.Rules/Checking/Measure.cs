@@ -15,16 +15,8 @@ public sealed record Measure(string Name, string Argument)
     public string Feature => ExpressionText.Write(new Call(Name, [new TextLiteral(Argument)]));
 
     /// <summary>Returns the distinct measures that a rule uses, or none if it cannot be parsed.</summary>
-    /// <param name="text">The text form of the rule.</param>
     public static IReadOnlyList<Measure> FindAll(string text) =>
         Parser.TryParse(text, RuleLimits.Default, out var expression, out _)
-            ? [.. Flatten(expression).Select(Read).OfType<Measure>().Distinct()]
-            : [];
-
-    /// <summary>Returns the distinct measures that a rule uses, or none if it cannot be parsed.</summary>
-    /// <param name="json">The JSON form of the rule.</param>
-    public static IReadOnlyList<Measure> FindAll(JsonElement json) =>
-        JsonParser.TryParse(json, RuleLimits.Default, out var expression, out _)
             ? [.. Flatten(expression).Select(Read).OfType<Measure>().Distinct()]
             : [];
 

@@ -6,7 +6,7 @@ public sealed record Diagnostic
     private const int MaxTextLength = 1_000;
 
     /// <summary>
-    /// One of <c>syntax</c>, <c>json</c>, <c>unknown-feature</c>, <c>unknown-function</c>, <c>arguments</c>,
+    /// One of <c>syntax</c>, <c>unknown-feature</c>, <c>unknown-function</c>, <c>arguments</c>,
     /// <c>type</c>, <c>division-by-zero</c> or <c>too-expensive</c>. Services may add other codes.
     /// </summary>
     public required string Code { get; init; }
@@ -26,15 +26,10 @@ public sealed record Diagnostic
     /// <summary>The column number, starting at 1.</summary>
     public required int Column { get; init; }
 
-    /// <summary>
-    /// The position in the JSON form, such as <c>$.of[1].left</c>. Null if the error refers to the text form.
-    /// </summary>
-    public string? Path { get; init => field = value is null ? null : Shorten(value); }
-
     /// <inheritdoc />
-    public override string ToString() => Path is null ? $"{Line}:{Column}: {Message}" : $"{Path}: {Message}";
+    public override string ToString() => $"{Line}:{Column}: {Message}";
 
-    /// <summary>Creates a diagnostic at a position in the text form.</summary>
+    /// <summary>Creates a diagnostic at a position in the text.</summary>
     public static Diagnostic At(SourceSpan span, string code, string message) => new()
     {
         Code = code,
@@ -45,6 +40,6 @@ public sealed record Diagnostic
         Column = span.Column,
     };
 
-    // Messages and paths quote names from the rule, which can be of any length.
+    // Messages quote names from the rule, which can be of any length.
     private static string Shorten(string text) => text.Length <= MaxTextLength ? text : $"{text[..MaxTextLength]}…";
 }

@@ -4,6 +4,7 @@ using Dapper;
 using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Jobs;
+using Ecom.Hosting.Settings;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
@@ -59,8 +60,7 @@ public static class PostgresExtensions
         builder.Services.AddSingleton(CursorFeed.FromColumn("merged_customers", "number"));
         builder.Services.AddHostedService<RestoreRecovery>();
         SharedSettings.AddFollowers(builder);
-        builder.Services.AddOptions<PrivacyOptions>()
-            .BindConfiguration(PrivacyOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<PrivacyOptions>().BindSettings(PrivacyOptions.Section);
         builder.Services.AddSingleton(services => new PersonalData(
             Convert.FromBase64String(services.GetRequiredService<IOptions<PrivacyOptions>>().Value.HashKey)));
         builder.Services.AddSingleton<ErasedIds>();
@@ -68,8 +68,7 @@ public static class PostgresExtensions
         builder.Services.AddSingleton<AuditStore>();
         builder.Services.AddSingleton(new DefaultEndpoints(AuditEndpoints.Map));
         builder.Services.AddSingleton<Leases>();
-        builder.Services.AddOptions<RetentionOptions>()
-            .BindConfiguration(RetentionOptions.Section).ValidateDataAnnotations().ValidateOnStart();
+        builder.Services.AddOptions<RetentionOptions>().BindSettings(RetentionOptions.Section);
         builder.Services.AddHosted<MessageRetention>();
         builder.Services.AddSingleton(
             services => new PostgresCheck(services.GetRequiredService<NpgsqlDataSource>(), needsWrites, hasFallback));

@@ -1,4 +1,5 @@
 using Ecom.Hosting;
+using Ecom.Hosting.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -32,7 +33,7 @@ public static class RedisExtensions
         builder.Services.AddSingleton<RedisEpoch>().AddSingleton<RedisCircuitBreaker>().AddHostedService<RedisWatch>();
         builder.Services.AddSingleton(services => new RedisCheck(
             services.GetRequiredService<IConnectionMultiplexer>(), hasFallback, () => tlsFailure));
-        builder.Services.AddOptions<RedisOptions>().BindConfiguration(RedisOptions.Section).ValidateOnStart();
+        builder.Services.AddOptions<RedisOptions>().BindSettings(RedisOptions.Section);
         builder.Services.AddHealthChecks()
             .AddCheck<RedisCheck>("redis", tags: ["ready"])
             .AddCheck<EvictionCheck>("eviction", tags: ["ready"]);

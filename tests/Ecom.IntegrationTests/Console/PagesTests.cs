@@ -19,7 +19,7 @@ public sealed class PagesTests(ConsoleFixture console) : IClassFixture<ConsoleFi
     [InlineData("/account")]
     [InlineData("/traces")]
     [InlineData("/stock")]
-    [InlineData("/planning/tea")]
+    [InlineData("/products/tea")]
     [InlineData("/customers")]
     [InlineData("/customers/ann")]
     [InlineData("/audiences")]

@@ -184,16 +184,13 @@ public sealed class FraudCaseTests(DemoShop shop)
     }
 
     [Fact]
-    public async Task There_are_four_tabs_and_former_addresses_redirect()
+    public async Task There_are_four_tabs()
     {
-        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/baselines");
+        await using var tab = await shop.OpenAsync(Roles.Fraud, "/fraud/rules");
         await Expect(tab.Page.Locator("nav[aria-label=Fraud] a"))
             .ToHaveTextAsync(["Queue", "Payments", "Fraud rules", "Fraud results"]);
         await Expect(tab.Page.Locator(".views a"))
             .ToHaveTextAsync(["Fraud rules", "Lists", "Counters", "Clearances"]);
-
-        await tab.GoToAsync("/fraud/holds?customer=ann");
-        Assert.EndsWith("/settings/legal-holds?customer=ann", tab.Page.Url, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -225,10 +222,8 @@ public sealed class FraudCaseTests(DemoShop shop)
             ($"{path}/lock", null),
             ($"{path}/snooze", null),
             ($"{path}/merge", new { cases = new[] { ring.CaseId, other.CaseId } }),
-            ($"/v1/alerts/{ring.AlertId}/ack", null),
-            ($"/v1/alerts/{ring.AlertId}/assign", new { assignee = Analyst.Name }),
             ($"/v1/alerts/{ring.AlertId}/resolve", new { outcome = "suspected", note }),
-            ($"/v1/alerts/{other.AlertId}/close", new { fraud = true }),
+            ($"/v1/alerts/{other.AlertId}/resolve", new { outcome = "confirmed_fraud" }),
             ($"{path}/close", new { outcome = "confirmed_fraud", note }),
             ($"{path}/block", null),
             ($"{path}/reopen", new { reason = "Closed by mistake." }),

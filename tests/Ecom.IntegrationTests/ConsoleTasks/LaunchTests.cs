@@ -11,7 +11,7 @@ public sealed class LaunchTests(DemoShop shop)
     public async Task A_planner_plans_a_successor_and_deletes_the_plan()
     {
         var names = (await StockedProducts.CreateAsync(shop)).Names;
-        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/launches");
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/calendar?kind=launch&past=true");
         await tab.Button("Plan launch").ClickAsync();
         await tab.PickProductAsync(names[2], tab.Dialog.GetByLabel("New product"));
         await tab.Dialog.GetByLabel("Expected demand").SelectOptionAsync("replaces");

@@ -25,7 +25,8 @@ public sealed class MerchandisingPageTests(DemoShop shop) : MerchandisingTest(sh
         await tab.SeeAsync("is shown at position 1.");
         await Eventually.BeTrueAsync(async () =>
         {
-            using var known = await Api.SendAsync(HttpMethod.Get, Service, $"/v1/products/{soldOut}/similar");
+            using var known = await Api.SendAsync(
+                HttpMethod.Get, Service, $"/v1/recommendations?placement=product&productId={soldOut}");
             return known.IsSuccessStatusCode;
         });
         await tab.PickProductAsync(soldOut, tab.Page.GetByLabel("Why not this one?").First);

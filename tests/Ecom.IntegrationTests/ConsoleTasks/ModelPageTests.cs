@@ -89,18 +89,18 @@ public sealed class ModelPageTests(DemoShop shop)
     [Fact]
     public async Task A_scientist_cancels_a_run()
     {
-        await using var tab = await shop.OpenAsync(Roles.Scientist, "/runs/unknown");
+        await using var tab = await shop.OpenAsync(Roles.Scientist, "/models/runs/unknown");
         await tab.SeeAsync("There is no such run");
         var reason = DemoShop.NewId("<b>slow</b>");
         var run = await _scientist.PostAsync(
             "training", "/v1/runs", new { trainer = "als", options = new { factors = 512, iterations = 500 }, reason });
 
-        await tab.GoToAsync($"/runs/{run["runId"]}");
+        await tab.GoToAsync($"/models/runs/{run["runId"]}");
         await Expect(tab.Page.GetByRole(AriaRole.Progressbar)).ToBeVisibleAsync();
         await tab.Button("Cancel run").ClickAsync();
         await tab.SeeAsync("Cancelled");
 
-        await tab.GoToAsync("/runs");
+        await tab.GoToAsync("/models");
         await Expect(tab.Row(reason)).ToContainTextAsync("Cancelled");
         await tab.CheckLayoutAsync("runs");
         await _scientist.AssertAuditedAsync("training", operation => operation.Path.Split('/')[2] == "runs");
@@ -114,7 +114,7 @@ public sealed class ModelPageTests(DemoShop shop)
             "fraud", "/v1/assess", new { paymentId = DemoShop.NewId("pay"), amount = 2500, currency = "GBP" });
         await Eventually.ReadAsync(GetFraudChampionAsync, model => (int?)model!["drift"]?["payments"] > 0);
 
-        await using var tab = await shop.OpenAsync(Roles.Scientist, "/features");
+        await using var tab = await shop.OpenAsync(Roles.Scientist, "/models");
         await Expect(tab.Page.Locator("h1")).ToHaveTextAsync("Models");
         await tab.GoToAsync("/models/fraud");
         await Expect(tab.Card("Fraud model in use").Locator("dd")).ToHaveCountAsync(10);

@@ -63,7 +63,7 @@ public sealed class SampleShopTests(DemoShop shop) : IDisposable
         await Eventually.BeTrueAsync(async () =>
         {
             using var response = await shop.WithKey("admin").SendAsync(
-                HttpMethod.Get, "recommendation", $"/v1/products/{group}-M/similar?preview=true");
+                HttpMethod.Get, "recommendation", $"/v1/recommendations?placement=product&productId={group}-M");
             return response.IsSuccessStatusCode;
         });
 

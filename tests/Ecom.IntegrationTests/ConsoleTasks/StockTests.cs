@@ -252,7 +252,7 @@ public sealed class StockTests(DemoShop shop)
     [Fact]
     public async Task A_viewer_reads_everything_changes_nothing_and_is_told_of_an_unknown_product()
     {
-        await using var tab = await shop.OpenAsync(Roles.Viewer, "/planning");
+        await using var tab = await shop.OpenAsync(Roles.Viewer, "/stock");
         await Expect(tab.Button("Dismiss")).ToHaveCountAsync(0);
         await tab.Page.Locator(".product a").First.ClickAsync();
         await tab.SeeAsync("Bought together");
@@ -266,8 +266,7 @@ public sealed class StockTests(DemoShop shop)
 
         await Expect(tab.Page.Locator("nav[aria-label=Planning] a"))
             .ToHaveTextAsync(["Reorder", "Purchasing", "Products", "Forecast", "Calendar", "Prices"]);
-        await tab.GoToAsync("/stock/health?search=no%26such&sort=orderBy");
-        Assert.EndsWith("/products?show=stock&search=no%26such&sort=orderBy", tab.Page.Url, StringComparison.Ordinal);
+        await tab.GoToAsync("/products?show=stock&search=no%26such&sort=orderBy");
         await tab.SeeAsync("Nothing in this list matches “no&such”");
         await tab.Link("Catalogue").ClickAsync();
         await tab.SeeAsync("No products found");
@@ -284,7 +283,7 @@ public sealed class StockTests(DemoShop shop)
             await tab.CheckLayoutAsync($"stock-{path.Replace('/', '-')}");
         }
 
-        await tab.GoToAsync("/planning/no-such-product");
+        await tab.GoToAsync("/products/no-such-product");
         await tab.SeeAsync("This product is not in the catalogue");
         await tab.SeeAsync("No sales or stock are known");
     }

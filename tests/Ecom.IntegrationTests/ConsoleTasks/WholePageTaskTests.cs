@@ -32,7 +32,7 @@ public sealed class WholePageTaskTests(DemoShop shop)
     [Fact]
     public async Task A_merchandiser_tries_a_ranking_and_switches_the_control_group_on_and_off()
     {
-        await using var tab = await shop.OpenAsync(Roles.Merchandiser, "/recommendations/ranking");
+        await using var tab = await shop.OpenAsync(Roles.Merchandiser, "/recommendations?placement=ranking");
         await tab.SeeAsync("New position");
         await Expect(tab.Page.GetByText("uses popularity")).ToHaveCountAsync(0);
         await tab.CheckLayoutAsync("ranking");

@@ -55,7 +55,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
 
         // An open transaction of any service on the server delays the visible end of the log.
         var page = await Eventually.ReadAsync(
-            () => client.GetAsync("ingestion", $"/v1/log?after={manifest.LogPosition}", default),
+            () => client.GetAsync("ingestion", $"/v1/log?cursor={manifest.LogPosition}", default),
             read => read!["caughtUp"]!.GetValue<bool>());
         var orders = page!["messages"]!.AsArray()
             .Select(message => message!["body"]!["orderId"]?.GetValue<string>())
@@ -70,7 +70,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IAsyncLifetime
         await WrongServersLeaveTheShopRunningAsync();
 
         // A reader whose cursor is past the backup resumes there too.
-        var ahead = await client.GetAsync("ingestion", "/v1/log?after=5000000000-7", default);
+        var ahead = await client.GetAsync("ingestion", "/v1/log?cursor=5000000000-7", default);
         Assert.Contains("o-later-0", ahead!.ToJsonString(), StringComparison.Ordinal);
         await ReplacingLeavesNothingNewerAsync(manifest);
     }

@@ -46,22 +46,6 @@ public sealed class ShellTests(SharedShop shop)
     }
 
     [Fact]
-    public async Task Every_address_of_an_earlier_release_leads_to_a_page()
-    {
-        const string Former = "/features /fraud/baselines /fraud/delivery /fraud/holds /fraud/lookups /planning "
-            + "/planning/p1 /recommendations/mailings /runs /stock/health /stock/launches /stock/promotions "
-            + "/audiences/mailings /recommendations/ranking /settings/alert-delivery";
-        await using var tab = await shop.OpenAsync(Roles.Admin, "/not-found");
-
-        foreach (var path in Former.Split(' '))
-        {
-            var response = await tab.Page.APIRequest.GetAsync(path, new() { Headers = [new("Accept", "text/html")] });
-
-            Assert.True(response.Ok && !response.Url.Contains("not-found", StringComparison.Ordinal), path);
-        }
-    }
-
-    [Fact]
     public async Task A_phone_has_a_menu_and_remembers_the_theme()
     {
         await using var tab = await shop.OpenAsync(Roles.Viewer, "/settings");

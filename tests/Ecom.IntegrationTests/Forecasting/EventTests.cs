@@ -127,7 +127,7 @@ public sealed class EventTests : IAsyncLifetime
         Assert.Equal(["tea", "cola"], await FindAsync("category=Drinks"));
         Assert.Equal(["cola"], await FindAsync("search=BEST%20CO"));
         Assert.Equal(["cola", "pen", "tea"], await FindAsync("sort=name"));
-        Assert.Equal(["pen"], await FindAsync("sort=productId&skip=1&limit=1"));
+        Assert.Equal(["pen"], await FindAsync("sort=productId&cursor=1&limit=1"));
         Assert.Empty(await FindAsync("search=%25"));
         foreach (var wrong in new[] { "/v1/forecasts?sort=colour", "/v1/demand?by=weather", "/v1/demand?bye=day" })
         {
@@ -187,7 +187,7 @@ public sealed class EventTests : IAsyncLifetime
     {
         using var client = Shop.Service.CreateClient("read");
 
-        var pages = await Pages.ReadAllAsync(client, "/v1/forecasts?category=Drinks&sort=productId&skip=0&limit=1");
+        var pages = await Pages.ReadAllAsync(client, "/v1/forecasts?category=Drinks&sort=productId&cursor=0&limit=1");
 
         Assert.Equal(["cola", "tea", ""], Pages.Join(pages, "productId"));
     }

@@ -19,11 +19,8 @@ public sealed class PlanningClientTests
         var ops = new PlanningClient(shop.Service.CreateClient("ops"));
         var read = new PlanningClient(shop.Service.CreateClient("read"));
 
-        var best = await read.GetBestPriceAsync(
-            "tea", new PriceLimits { MaxChange = 0.1, MinMargin = 0.45, MaxUnits = 1000, Step = 50 });
-        Assert.Equal((1000, 1100), (best.PriceToday, best.BestPrice));
-        Assert.True(best.Changed.Units < best.Today.Units);
-        Assert.InRange((await read.GetBestPriceAsync("tea")).BestPrice, 800, 1200);
+        var advice = await read.GetPriceAdviceAsync().SingleAsync(one => one.ProductId == "tea");
+        Assert.InRange(advice.AdvisedPrice, 800, 1200);
 
         await BuyAsync(ops, read);
         await PlanAsync(ops, read);
@@ -89,7 +86,7 @@ public sealed class PlanningClientTests
     private static async Task PlanAsync(PlanningClient ops, PlanningClient read)
     {
         var (first, last) = (new DateOnly(2026, 12, 5), new DateOnly(2026, 12, 6));
-        var fair = await ops.TellEventAsync("fair", new PlannedEvent("other", first, last) { Category = "Drinks" });
+        var fair = await ops.SetEventAsync("fair", new PlannedEvent("other", first, last) { Category = "Drinks" });
         Assert.Equal(new CalendarEvent("fair", "fair", "other", "Drinks", first, last), fair);
         Assert.Equal([fair], await read.GetEventsAsync(last).ToListAsync());
         Assert.Empty(await read.GetEventsAsync(last.AddDays(1)).ToListAsync());

@@ -55,15 +55,16 @@ public sealed class PriceAdviceTests : IAsyncLifetime
         using var seen = await Planner.PostAsJsonAsync(
             "/v1/market-prices",
             new[] { new { productId = "lamp", competitor = "a", price = 1500, observedAt = LastDay } });
-        var best = await client.GetBestPriceAsync("lamp");
-        Assert.Equal((2000, "keep", "market"), (best.BestPrice, best.Advice!.Action, best.Advice.Limit));
+        Task<PriceAdvice> AdviseAsync(string id) => _shop.ReadAsync<PriceAdvice>($"/v1/products/{id}/price-advice");
+        var held = await AdviseAsync("lamp");
+        Assert.Equal((2000, "keep", "market"), (held.AdvisedPrice, held.Action, held.Limit));
 
         await PutAsync("/v1/price-rules", """{"category": "goods", "maxAboveMarket": null, "endings": [99]}""");
-        Assert.Equal(2299, (await client.GetBestPriceAsync("lamp")).BestPrice);
+        Assert.Equal(2299, (await AdviseAsync("lamp")).AdvisedPrice);
         await PutAsync("/v1/price-rules", """{"maxChange": 0.1}""");
         await PutAsync("/v1/price-rules", """{"maxChange": 0.05}""");
         using var deleted = await Planner.DeleteAsync("/v1/price-rules?category=Goods");
-        Assert.Equal(2100, (await client.GetBestPriceAsync("tee-s")).BestPrice);
+        Assert.Equal(2100, (await AdviseAsync("tee-s")).AdvisedPrice);
         await PutAsync("/v1/price-rules", """{"minMargin": 20}""", HttpStatusCode.BadRequest);
         await PutAsync("/v1/price-rules", """{"category": "Toys"}""", HttpStatusCode.BadRequest);
     }
@@ -164,7 +165,6 @@ public sealed class PriceAdviceTests : IAsyncLifetime
             ["raise tee-m", "raise lamp", "test mug", "keep cup"], all.Select(one => $"{one.Action} {one.ProductId}"));
         Assert.EndsWith("A test of mug stands for its category.", all[3].Reason, StringComparison.Ordinal);
         Assert.Equal(all[3].Reason, (await _shop.ReadAsync<PriceAdvice>("/v1/products/cup/price-advice")).Reason);
-        Assert.Equal(0.75, (await client.GetBestPriceAsync("cup", new() { MaxChange = 0.2 })).Advice!.ChanceOfGain);
         var large = await _shop.ReadAsync<PriceAdvice[]>($"/v1/price-advice?minGain={all[0].ExpectedGain}");
         Assert.Equal(["tee-m", "mug", "cup"], large.Select(one => one.ProductId));
 

@@ -94,13 +94,12 @@ public sealed class PriceTests : IAsyncLifetime
         Assert.Equal(Units(changed), client.Changed.Units, 1e-6);
         Assert.Equal(promoted.Next28Days, (await planning.GetForecastAsync("tea")).Next28Days);
         var rejected = await Assert.ThrowsAsync<EcomRequestException>(
-            () => planning.TellPromotionAsync("no", new PlannedPromotion(0.1, new(2026, 12, 1), new(2026, 12, 2))));
+            () => planning.SetPromotionAsync("no", new PlannedPromotion(0.1, new(2026, 12, 1), new(2026, 12, 2))));
         Assert.Equal(403, rejected.Status);
 
         // With an elasticity of −2.4 the price of greatest margin is 6 · 2.4 / 1.4, a little over today's.
-        var best = await Shop.ReadAsync<JsonElement>("/v1/products/tea/best-price?step=5");
-        Assert.InRange(best.GetProperty("bestPrice").GetInt64(), 900, 1200);
-        Assert.Equal(0, best.GetProperty("bestPrice").GetInt64() % 5);
+        var best = await Shop.ReadAsync<JsonElement>("/v1/products/tea/price-advice");
+        Assert.InRange(best.GetProperty("advisedPrice").GetInt64(), 900, 1200);
     }
 
     [Fact]
@@ -121,10 +120,6 @@ public sealed class PriceTests : IAsyncLifetime
         var prices = await Shop.ReadAsync<JsonElement>("/v1/products/tea/prices");
         Assert.Equal(750, prices.GetProperty("planned")[0].GetProperty("price").GetInt64());
         Assert.InRange(prices.GetProperty("expectedPrice").GetInt64(), 800, 860);
-        Assert.Contains(
-            "New list price: -25 %",
-            await Shop.Service.CreateClient("read").GetStringAsync("/v1/products/tea/plot"),
-            StringComparison.Ordinal);
 
         // A different price from tomorrow replaces the planned one.
         var response = await WhatIfAsync("tea", new { price = 1000 }, HttpStatusCode.OK);
@@ -182,9 +177,6 @@ public sealed class PriceTests : IAsyncLifetime
         await WhatIfAsync("tea", new { price = 100 }, HttpStatusCode.BadRequest);
         await WhatIfAsync("tea", new { leadTimeDays = 366 }, HttpStatusCode.BadRequest);
         await WhatIfAsync("unknown", new { price = 900 }, HttpStatusCode.NotFound);
-        using var best = await Shop.Service.CreateClient("read").GetAsync(
-            "/v1/products/tea/best-price?leastMargin=0.9");
-        Assert.Equal(HttpStatusCode.UnprocessableEntity, best.StatusCode);
     }
 
     [Fact]

@@ -62,8 +62,6 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal((112, new Backtest("theta", 4, 1.5)), (stored.Next28Days, stored.Backtest));
         Assert.Equal(new ForecastDay(new DateOnly(2026, 11, 21), 4, 2, 6, 1, 7), stored.Days[0]);
         Assert.Equal((id, (int)Math.Ceiling(open.OrderUpTo - 28)), (open.ProposalId, open.Quantity));
-        using var plot = await shop.Service.CreateClient("read").GetAsync("/v1/products/tea/plot");
-        Assert.True(plot.IsSuccessStatusCode);
 
         // Once the new release has the job, it computes the coming year without a request.
         await shop.Service.Services.GetRequiredService<NpgsqlDataSource>()

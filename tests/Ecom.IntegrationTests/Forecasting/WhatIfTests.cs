@@ -17,7 +17,6 @@ namespace Ecom.IntegrationTests.Forecasting;
 public sealed class WhatIfTests : IAsyncLifetime
 {
     private const string Supply = "/v1/products/tea/supply";
-    private const string Best = "/v1/products/tea/best-price";
 
     // Half the price sells twice as much.
     private const string Known = "elasticity = -1, elasticity_deviation = 0, elasticity_own_share = 1";
@@ -146,31 +145,6 @@ public sealed class WhatIfTests : IAsyncLifetime
         await SeedAsync(Known);
 
         Assert.Equal(25_200, Rounded((await WhatIfAsync(new { })).Today, "margin"));
-        var best = await Shop.ReadAsync<JsonElement>($"{Best}?maxChange=0.2");
-        Assert.Equal(35_000, Rounded(best.GetProperty("changed"), "margin"));
-    }
-
-    [Fact]
-    public async Task The_best_price_keeps_to_its_limits_and_stays_where_nothing_sells()
-    {
-        await SellAsync(stock: 500);
-
-        // The greatest margin is at 6 · 4 / 3 pounds. 100 units sell at 10 · 0.84^(1/4).
-        await SeedAsync("elasticity = -4");
-        Assert.Equal(800, await BestAsync("mostChange=0.5&step=10"));
-        Assert.Equal(900, await BestAsync("mostChange=0.1"));
-        Assert.Equal(958, await BestAsync("mostUnits=100"));
-        Assert.Equal(900, await BestAsync("maxChange=0.1&mostChange=0.5"));
-        Assert.Equal(958, await BestAsync("maxUnits=100&mostUnits=10"));
-        Assert.Equal(1000, await BestAsync("leastMargin=0.3999"));
-        Assert.Equal(1000, await BestAsync("minMargin=0.3999&leastMargin=0.1"));
-        using var none = await Shop.Service.CreateClient("read").GetAsync($"{Best}?mostUnits=10");
-        Assert.Equal(HttpStatusCode.UnprocessableEntity, none.StatusCode);
-
-        await SeedAsync("point = array_fill(0::float8, array[28])");
-        await SeedAsync("daily_units = array_fill(0::real, array[422])", "outlooks");
-        Assert.Equal(1000, await BestAsync(""));
-        Assert.Equal(990, await BestAsync("step=30"));
     }
 
     [Fact]
@@ -191,8 +165,7 @@ public sealed class WhatIfTests : IAsyncLifetime
         using var read = Shop.Service.CreateClient("read");
         using var price = await read.PostAsJsonAsync("/v1/products/tea/what-if", new { price = 900 });
         using var discount = await read.PostAsJsonAsync("/v1/products/tea/what-if", new { discount = 0.1 });
-        using var best = await read.GetAsync(Best);
-        foreach (var response in new[] { price, discount, best })
+        foreach (var response in new[] { price, discount })
         {
             Assert.Equal(HttpStatusCode.UnprocessableEntity, response.StatusCode);
             Assert.Contains("changed too rarely", await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
@@ -232,9 +205,6 @@ public sealed class WhatIfTests : IAsyncLifetime
         var plans = await response.Content.ReadFromJsonAsync<JsonElement>();
         return (plans.GetProperty("today"), plans.GetProperty("changed"));
     }
-
-    private async Task<int> BestAsync(string query) =>
-        Rounded(await Shop.ReadAsync<JsonElement>($"{Best}?{query}"), "bestPrice");
 
     private static int Rounded(JsonElement plan, string field) => (int)Math.Round(plan.GetProperty(field).GetDouble());
 

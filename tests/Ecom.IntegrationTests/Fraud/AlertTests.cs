@@ -87,7 +87,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         Assert.Equal(first.AlertId, within.AlertId);
         Assert.NotEqual(first.AlertId, before.AlertId);
 
-        await PostAsync($"/v1/alerts/{first.AlertId}/close", new { fraud = true });
+        await PostAsync($"/v1/alerts/{first.AlertId}/resolve", new { outcome = "confirmed_fraud" });
         var after = await AssessAsync(Request("window", 9) with { AttemptedAt = _now });
         Assert.NotEqual(first.AlertId, after.AlertId);
         var labels = await QueryAsync<string>("select payment_id from labels where payment_id like 'window-%'");
@@ -128,35 +128,32 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     }
 
     [Fact]
-    public async Task An_alert_is_acknowledged_assigned_and_resolved_with_versions()
+    public async Task An_alert_is_resolved_with_its_version()
     {
         await CrowdAsync("work", 5);
         var path = $"/v1/alerts/{(await AssessAsync(Request("work", 6))).AlertId}";
-        var acknowledged = await PostAsync($"{path}/ack", new { version = 1 });
-        Assert.Equal("\"2\"", acknowledged.Headers.ETag?.Tag);
 
-        var stale = await PostAsync($"{path}/assign", new { assignee = "ann", version = 1 });
+        var stale = await PostAsync($"{path}/resolve", new { outcome = "suspected", version = 2 });
         var current = (await ReadAsync<JsonElement>(stale)).GetProperty("current");
-        Assert.Equal((HttpStatusCode.Conflict, 2), (stale.StatusCode, current.GetProperty("version").GetInt32()));
-        Assert.Equal(HttpStatusCode.PreconditionFailed, (await AssignAsync(path, "\"1\"")).StatusCode);
-        Assert.Equal(HttpStatusCode.BadRequest, (await AssignAsync(path, "\"x\"")).StatusCode);
-        Assert.Equal(HttpStatusCode.OK, (await AssignAsync(path, "\"2\"")).StatusCode);
+        Assert.Equal((HttpStatusCode.Conflict, 1), (stale.StatusCode, current.GetProperty("version").GetInt32()));
+        Assert.Equal(HttpStatusCode.PreconditionFailed, (await ResolveAsync(path, "\"2\"")).StatusCode);
+        Assert.Equal(HttpStatusCode.BadRequest, (await ResolveAsync(path, "\"x\"")).StatusCode);
         Assert.Equal(HttpStatusCode.BadRequest, (await PostAsync($"{path}/resolve", new { outcome = "x" })).StatusCode);
-        var resolved = await PostAsync($"{path}/resolve", new { outcome = "suspected", note = "unclear", version = 3 });
+        var resolved = await PostAsync($"{path}/resolve", new { outcome = "suspected", note = "unclear", version = 1 });
+        Assert.Equal("\"2\"", resolved.Headers.ETag?.Tag);
         var alert = await ReadAsync<Alert>(resolved);
         Assert.Equal(
-            ("closed", "suspected", "unclear", "ann", "client-fraud", 4),
-            (alert.State, alert.Outcome, alert.Note, alert.Assignee, alert.ClosedBy, alert.Version));
-        Assert.Equal(HttpStatusCode.Conflict, (await PostAsync($"{path}/assign", new { })).StatusCode);
+            ("closed", "suspected", "unclear", "client-fraud", 2),
+            (alert.State, alert.Outcome, alert.Note, alert.ClosedBy, alert.Version));
         Assert.Empty(await QueryAsync<string>("select payment_id from labels where payment_id = 'work-6'"));
 
         var events = (await _client.GetFromJsonAsync<Page<EventResponse>>($"{path}/events", _json))!.Items;
         Assert.Equal(
-            [null, "acknowledged", "assigned", "resolved"],
+            [null, "resolved"],
             events.Select(one => one.Data.TryGetProperty("change", out var change) ? change.GetString() : null));
-        Assert.Equal([null, .. Enumerable.Repeat("client-fraud", 3)], events.Select(one => one.By));
+        Assert.Equal([null, "client-fraud"], events.Select(one => one.By));
         await fixture.SettleAsync();
-        Assert.Equal(4, (await QueuedAsync(alert.Raised.AlertId)).Count);
+        Assert.Equal(2, (await QueuedAsync(alert.Raised.AlertId)).Count);
     }
 
     [Fact]
@@ -178,7 +175,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         Assert.Equal(3, (await ListAsync($"device=d-list&since={_now.AddDays(-1):yyyy-MM-dd}")).Count);
         foreach (var wrong in new[]
         {
-            "severity=7", "decision=x", "state=x", "limit=0", "after=-1", "since=x", "customerId=list-c6",
+            "severity=7", "decision=x", "state=x", "limit=0", "cursor=-1", "since=x", "customerId=list-c6",
         })
         {
             var response = await _client.GetAsync($"/v1/alerts?{wrong}");
@@ -187,7 +184,7 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         }
 
         Assert.Equal(
-            HttpStatusCode.NotFound, (await PostAsync($"/v1/alerts/{Guid.NewGuid()}/ack", new { })).StatusCode);
+            HttpStatusCode.NotFound, (await ResolveAsync($"/v1/alerts/{Guid.NewGuid()}", "\"1\"")).StatusCode);
     }
 
     [Fact]
@@ -265,11 +262,11 @@ public sealed class AlertTests(FraudFixture fixture) : IClassFixture<FraudFixtur
 
     private Task<HttpResponseMessage> PostAsync(string path, object body) => _client.PostAsJsonAsync(path, body);
 
-    private async Task<HttpResponseMessage> AssignAsync(string path, string version)
+    private async Task<HttpResponseMessage> ResolveAsync(string path, string version)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, $"{path}/assign")
+        using var request = new HttpRequestMessage(HttpMethod.Post, $"{path}/resolve")
         {
-            Content = JsonContent.Create(new { assignee = "ann" }),
+            Content = JsonContent.Create(new { outcome = "suspected" }),
         };
         request.Headers.TryAddWithoutValidation("If-Match", version);
         return await _client.SendAsync(request);

@@ -191,22 +191,23 @@ public sealed class CampaignTests(RingFixture fixture) : IClassFixture<RingFixtu
         Assert.Equal(1, ring.Growth[^1].Customers);
         Assert.Equal(alert.Raised.AlertId, ring.Alerts[0].AlertId);
 
-        var first = (await ListAsync("least=5")).Items.Single(listed => listed.RingId == alert.RingId);
+        var first = (await ListAsync("minCustomers=5")).Items.Single(listed => listed.RingId == alert.RingId);
         Assert.Equal((5, _now), (first.Customers, first.GrownAt));
-        foreach (var query in new[] { "least=6", "minCustomers=6&least=5", $"least=5&after={first.Position}" })
+        foreach (var query in new[] { "minCustomers=6", $"minCustomers=5&cursor={first.Position}" })
         {
             Assert.DoesNotContain((await ListAsync(query)).Items, listed => listed.RingId == alert.RingId);
         }
 
         await PayAsync("show", 6, 100, _now, "show-shared");
-        var grown = (await ListAsync($"least=5&after={first.Position}")).Items.Single(r => r.RingId == alert.RingId);
+        var grown = (await ListAsync($"minCustomers=5&cursor={first.Position}")).Items
+            .Single(listed => listed.RingId == alert.RingId);
         Assert.Equal(6, grown.Customers);
     }
 
     [Fact]
     public async Task An_invalid_ring_query_is_explained()
     {
-        foreach (var wrong in new[] { "least=1", "least=1001", "minCustomers=1", "limit=0", "after=-1" })
+        foreach (var wrong in new[] { "minCustomers=1", "minCustomers=1001", "limit=0", "cursor=-1" })
         {
             Assert.Equal(HttpStatusCode.BadRequest, (await _client.GetAsync($"/v1/rings?{wrong}")).StatusCode);
         }

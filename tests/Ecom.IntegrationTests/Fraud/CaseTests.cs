@@ -144,7 +144,6 @@ public sealed class CaseTests(FraudFixture fixture) : IClassFixture<FraudFixture
         await BlockedAsync(
             connection => LockStore.HoldErasureAsync(connection, CancellationToken.None),
             () => Task.CompletedTask,
-            () => PostAsync($"/v1/alerts/{alert}/ack", new { }),
             () => DoneAsync($"/v1/alerts/{alert}/resolve", new { outcome = "suspected" }),
             () => DoneAsync($"/v1/cases/{one}/assign", new { assignee = "ann" }),
             () => DoneAsync($"/v1/cases/{one}/merge", new { cases = new[] { other } }));

@@ -195,11 +195,11 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
         };
         await fixture.PublishAsync(dispute.EventId, dispute);
         await fixture.PublishAsync(dispute.EventId, dispute);
-        var path = $"/v1/alerts/{PaymentIds.Alert(ring[2].PaymentId)}/close";
+        var path = $"/v1/alerts/{PaymentIds.Alert(ring[2].PaymentId)}/resolve";
 
-        Assert.Equal(HttpStatusCode.OK, await PostAsync(path, new { fraud = true, note = "rang them" }));
-        Assert.Equal(HttpStatusCode.OK, await PostAsync(path, new { fraud = true }));
-        Assert.Equal(HttpStatusCode.Conflict, await PostAsync(path, new { fraud = false }));
+        Assert.Equal(HttpStatusCode.OK, await PostAsync(path, new { outcome = "confirmed_fraud", note = "rang them" }));
+        Assert.Equal(HttpStatusCode.OK, await PostAsync(path, new { outcome = "confirmed_fraud" }));
+        Assert.Equal(HttpStatusCode.Conflict, await PostAsync(path, new { outcome = "false_positive" }));
         Assert.Equal(HttpStatusCode.BadRequest, await PostAsync(path, new { note = "no verdict" }));
         await fixture.SettleAsync();
         var labels = (await _client.GetFromJsonAsync<Page<Label>>("/v1/labels?limit=500", _json))!.Items

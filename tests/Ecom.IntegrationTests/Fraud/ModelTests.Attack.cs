@@ -69,7 +69,7 @@ public sealed partial class ModelTests
     {
         await ServeAsync(931, Model());
         var stopped = await DecideAsync("genuine", Suspicious);
-        (await _client.PostAsJsonAsync($"/v1/alerts/{stopped.AlertId}/close", new { fraud = false }))
+        (await _client.PostAsJsonAsync($"/v1/alerts/{stopped.AlertId}/resolve", new { outcome = "false_positive" }))
             .EnsureSuccessStatusCode();
 
         var next = await DecideAsync("genuine-next", Suspicious, fixture.Second, customer: "genuine");

@@ -81,7 +81,7 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
         Assert.Equal(HttpStatusCode.Conflict, await TryAsync(_author, "big/rollback"));
 
         // Six decisions under three rule sets, two of which were restored. Each is re-evaluated with its own set.
-        var page = await ReadAsync<VerificationPage>(_author, "/v1/decisions/verification?after=life-&limit=6");
+        var page = await ReadAsync<VerificationPage>(_author, "/v1/decisions/verification?cursor=life-&limit=6");
         Assert.All(page.Items, item => Assert.True(item.Same, $"{item.PaymentId} is not the same."));
         Assert.Equal(3, page.Items.Select(item => item.DecidedBy).Distinct().Count());
         var changes = await ReadAsync<RuleChange[]>(_author, "/v1/rules/big/changes");
@@ -166,13 +166,11 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
     }
 
     [Fact]
-    public async Task A_condition_is_validated_in_both_forms_and_explained_by_a_stored_payment()
+    public async Task A_condition_is_validated_and_explained_by_a_stored_payment()
     {
         var valid = await PostAsync<ValidationResponse>(
             "/v1/rules/validate", new { when = "amount>=100 and not(is_missing(device))" });
         Assert.Equal((true, "amount >= 100 and not is_missing(device)"), (valid.Valid, valid.When));
-        var same = await PostAsync<ValidationResponse>("/v1/rules/validate", new { expression = valid.Expression });
-        Assert.Equal(valid.When, same.When);
         var wrong = await PostAsync<ValidationResponse>("/v1/rules/validate", new { when = "amount >" });
         Assert.Equal((false, 9), (wrong.Valid, wrong.Diagnostics[0].Column));
 
@@ -227,7 +225,7 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
         Assert.Empty(lists.FindHits(listed.Texts, end.AddSeconds(1)));
 
         // Re-evaluating a decision uses the list as it was at the time.
-        var page = await ReadAsync<VerificationPage>(_author, "/v1/decisions/verification?after=list-&limit=3");
+        var page = await ReadAsync<VerificationPage>(_author, "/v1/decisions/verification?cursor=list-&limit=3");
         Assert.All(page.Items, item => Assert.True(item.Same));
     }
 

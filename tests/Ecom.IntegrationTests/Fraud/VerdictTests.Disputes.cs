@@ -75,7 +75,7 @@ public sealed partial class VerdictTests
         var alert = await shop.GetAsync($"alerts/{held["alertId"]}");
         Assert.Equal("open High", $"{alert["state"]} {alert["severity"]}");
         Assert.Equal(["open"], Read((await shop.GetAsync($"disputes?caseId={alert["caseId"]}"))["items"]!, "status"));
-        await shop.PostAsync($"alerts/{held["alertId"]}/close", new { fraud = false }, 409);
+        await shop.PostAsync($"alerts/{held["alertId"]}/resolve", new { outcome = "false_positive" }, 409);
         await shop.PostAsync("labels", new { paymentId = $"{held["paymentId"]}", fraud = false }, 409);
         await shop.PostAsync($"cases/{alert["caseId"]}/close", new { outcome = Genuine }, 409);
         await shop.PostAsync($"cases/{alert["caseId"]}/close", new { outcome = Genuine, overrideDispute = true });

@@ -20,13 +20,11 @@ public sealed class PagingTests
 
     [Theory]
     [InlineData("/offsets?limit=2", "10 20|30 40|50")]
-    [InlineData("/offsets?limit=2&skip=1", "20 30|40 50|")]
-    [InlineData("/offsets?limit=2&skip=1&cursor=4", "50")]
+    [InlineData("/offsets?limit=2&cursor=1", "20 30|40 50|")]
     [InlineData("/positions?limit=2&cursor=", "10 20|30 40|50")]
-    [InlineData("/positions?limit=3&After=10", "20 30 40|50")]
-    [InlineData("/positions?limit=3&after=10&cursor=40", "50")]
+    [InlineData("/positions?limit=3&Cursor=10", "20 30 40|50")]
     [InlineData("/keys?limit=1", "a&b=c|b> 100%|zoë|")]
-    [InlineData("/keys?limit=2&after=c", "zoë")]
+    [InlineData("/keys?limit=2&cursor=c", "zoë")]
     public async Task The_links_lead_to_each_item_once(string path, string expected)
     {
         await using var host = await ServiceHost.StartAsync(
@@ -54,29 +52,6 @@ public sealed class PagingTests
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         var problem = await response.Content.ReadFromJsonAsync<JsonElement>();
         Assert.StartsWith("cursor must", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("forecasting")]
-    [InlineData("fraud")]
-    [InlineData("ingestion")]
-    [InlineData("profiling")]
-    public async Task Every_list_takes_a_cursor_and_marks_its_older_parameter_as_deprecated(string service)
-    {
-        await using var host = await QueryParameterTests.StartAsync(service);
-        using var client = host.CreateClient(Scopes.Admin);
-        var document = (await client.GetFromJsonAsync<JsonNode>("/openapi/v1.json"))!;
-
-        var older = (
-            from path in document["paths"]!.AsObject()
-            let parameters = path.Value!["get"]?["parameters"]?.AsArray().ToDictionary(one => (string)one!["name"]!)
-            where parameters?.ContainsKey("limit") == true
-            from parameter in parameters
-            where parameter.Key is "skip" or "after" or "before"
-            select (path.Key, parameters.ContainsKey("cursor"), (string?)parameter.Value!["description"])).ToArray();
-
-        Assert.NotEmpty(older);
-        Assert.All(older, list => Assert.Equal((list.Key, true, "Deprecated. Use cursor."), list));
     }
 
     private static void MapLists(WebApplication app)

@@ -51,7 +51,6 @@ public sealed class PublicPortTests
     [InlineData("ingestion", "PUT", "/v1/products/{id}", 404, 200)]
     [InlineData("ingestion", "GET", "/v1/products/{id}", 404, 404)]
     [InlineData("ingestion", "GET", "/v1/log", 404, 404)]
-    [InlineData("recommendation", "GET", "/v1/products/{id}/similar", 200, 200)]
     [InlineData("recommendation", "POST", "/v1/recommendations/export", 404, 404)]
     [InlineData("fraud", "POST", "/v1/assess", 404, 200)]
     [InlineData("fraud", "GET", "/v1/decisions/{id}", 404, 404)]

@@ -32,7 +32,7 @@ public sealed partial class QueryParameterTests
     // services, which may be of a newer version.
     private static readonly string[] _lenientRoutes =
     [
-        "/v1/recommendations", "/v1/recommendations/explain", "/v1/products/{productId}/similar",
+        "/v1/recommendations", "/v1/recommendations/explain",
         "/v1/products/{productId}/forecast", "/v1/customers/{customerId}/profile",
         "/v1/projects/{writeKey}/settings", "/v1/shared-settings/keys", "/v1/shared-settings/shop",
         "/v1/shared-settings/lookups", "/v1/shared-settings/erased-ids",

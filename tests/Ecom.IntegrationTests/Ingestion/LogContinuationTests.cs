@@ -60,7 +60,7 @@ public sealed class LogContinuationTests(IngestionFixture ingestion)
     {
         // Open transactions of other tests on the same server delay the visible end of the log.
         var page = await Eventually.ReadAsync(
-            () => IngestionFixture.GetAsync(service, $"/v1/log?after={after}", "read"),
+            () => IngestionFixture.GetAsync(service, $"/v1/log?cursor={after}", "read"),
             response => response.GetProperty("caughtUp").GetBoolean());
         var products = page.GetProperty("messages").EnumerateArray()
             .SelectMany(message => message.GetProperty("body").GetProperty("interactions").EnumerateArray())

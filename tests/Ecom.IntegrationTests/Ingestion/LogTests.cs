@@ -63,7 +63,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
             while (true)
             {
                 var over = writing.IsCancellationRequested;
-                var page = await ingestion.GetAsync($"/v1/log?after={cursor}&limit=101", "read");
+                var page = await ingestion.GetAsync($"/v1/log?cursor={cursor}&limit=101", "read");
                 cursor = page.GetProperty("next").GetString();
                 read.AddRange(EventIds(page));
                 pages++;
@@ -106,7 +106,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
     [Fact]
     public async Task An_unknown_cursor_is_400_and_reading_needs_its_scope()
     {
-        Assert.Equal(400, (await GetStatusAsync("/v1/log?after=nonsense", "read")));
+        Assert.Equal(400, (await GetStatusAsync("/v1/log?cursor=nonsense", "read")));
         Assert.Equal(403, (await GetStatusAsync("/v1/log", "ingest")));
     }
 
@@ -122,7 +122,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
         string? cursor = null;
         while (true)
         {
-            var page = await ingestion.GetAsync($"/v1/log?after={cursor}&limit=10000", "read");
+            var page = await ingestion.GetAsync($"/v1/log?cursor={cursor}&limit=10000", "read");
             cursor = page.GetProperty("next").GetString();
             if (page.GetProperty("caughtUp").GetBoolean())
             {
@@ -137,7 +137,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
         string? cursor = null;
         while (true)
         {
-            var page = await IngestionFixture.GetAsync(service, $"/v1/log?after={cursor}&limit=101", "read");
+            var page = await IngestionFixture.GetAsync(service, $"/v1/log?cursor={cursor}&limit=101", "read");
             messages.AddRange(page.GetProperty("messages").EnumerateArray());
             cursor = page.GetProperty("next").GetString();
             if (page.GetProperty("caughtUp").GetBoolean())

@@ -135,7 +135,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
 
         await Service.ReadErrorsAsync(3);
         var first = await Service.GetAsync("/v1/errors?limit=2");
-        var second = await Service.GetAsync($"/v1/errors?limit=2&before={first.GetProperty("next").GetString()}");
+        var second = await Service.GetAsync($"/v1/errors?limit=2&cursor={first.GetProperty("next").GetString()}");
 
         var ids = first.GetProperty("items").EnumerateArray().Concat(second.GetProperty("items").EnumerateArray())
             .Select(item => item.GetProperty("id").GetGuid());
@@ -153,7 +153,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
             ("/v1/errors", Scopes.Read, HttpStatusCode.Forbidden),
             ("/v1/errors", null, HttpStatusCode.Unauthorized),
             ("/v1/errors?state=lost", Scopes.Ops, HttpStatusCode.BadRequest),
-            ("/v1/errors?before=x", Scopes.Ops, HttpStatusCode.BadRequest),
+            ("/v1/errors?cursor=x", Scopes.Ops, HttpStatusCode.BadRequest),
             ("/v1/errors/00000000-0000-0000-0000-000000000000", Scopes.Ops, HttpStatusCode.NotFound),
         ];
         foreach (var (path, scope, expected) in cases)

@@ -72,7 +72,7 @@ public sealed class CustomerReportTests(Backends backends) : ProfilingFixture(ba
         Assert.Equal(["Brest 2 1 2 3000", "Lyon 2 1 1 6000"], await ReadAsync("city"));
         Assert.Equal(["0 2 0 0 0", "1 1 1 1 6000", "2 1 1 2 3000"], await ReadAsync("orders"));
         Assert.Equal(["0 2 0 0 0", "3000 to 5999 1 1 2 3000", "6000 or more 1 1 1 6000"], await ReadAsync("spent"));
-        Assert.Equal(["Lyon 2 1 1 6000"], await ReadAsync("city&skip=1&limit=1"));
+        Assert.Equal(["Lyon 2 1 1 6000"], await ReadAsync("city&cursor=1&limit=1"));
 
         using var client = Service.CreateClient("read");
         var sheet = await client.GetStringAsync("/v1/reports/groups?by=orders,city&format=csv");

@@ -74,14 +74,13 @@ public sealed class ReportTests(Backends backends) : ProfilingFixture(backends)
         await ConsumedAsync();
         Assert.Equal(121, await CountAsync("orders"));
 
-        var response = await ReadAsync<SecondOrders>("second-order?days=30&fewest=10");
+        var response = await ReadAsync<SecondOrders>("second-order?days=30&minCustomers=10");
 
         Assert.Equal((60, 30), (response.Customers, response.Again));
         Assert.Equal(
             [new Product("gift", 30, 24, 0.8, 0.2, true), new Product("tea", 30, 6, 0.2, 0.8, true)],
             response.Products);
-        Assert.Empty((await ReadAsync<SecondOrders>("second-order?days=30&fewest=31")).Products);
-        Assert.Empty((await ReadAsync<SecondOrders>("second-order?days=30&minCustomers=31&fewest=10")).Products);
+        Assert.Empty((await ReadAsync<SecondOrders>("second-order?days=30&minCustomers=31")).Products);
     }
 
     private async Task<T> ReadAsync<T>(string report) =>

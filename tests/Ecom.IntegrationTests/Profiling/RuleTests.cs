@@ -78,7 +78,7 @@ public sealed class RuleTests(Backends backends) : ProfilingFixture(backends)
             "/v1/rules?sort=colour",
             "/v1/rules?limit=0",
             "/v1/rules?source=moon",
-            "/v1/rules?skip=-1",
+            "/v1/rules?cursor=-1",
             "/v1/baskets/complete",
             "/v1/baskets/complete?products=a&count=0",
             "/v1/segments/Loyal/customers?limit=0",

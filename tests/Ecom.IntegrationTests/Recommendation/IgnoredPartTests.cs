@@ -35,7 +35,6 @@ public sealed class IgnoredPartTests
         [
             ("/v1/recommendations?brand=Acme&", "anonymousId, productId, cart"),
             ("/v1/recommendations/explain?productId=a&", "placement, customerId"),
-            ("/v1/products/a/similar?strict=false&", "Known are count, strict, preview, writeKey."),
         ];
         await using var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync(Product("a", brand: "Acme"));

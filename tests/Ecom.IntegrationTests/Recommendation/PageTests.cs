@@ -20,7 +20,6 @@ public sealed class PageTests
 
         using var own = await RecommendAsync(
             host, "https://shop.example", $"customerId=ann&anonymousId={Guid.NewGuid()}");
-        using var similar = await RecommendAsync(host, "https://shop.example", "", "/v1/products/a/similar");
         using var foreign = await RecommendAsync(host, "https://evil.example", "anonymousId=x");
         using var explained = await RecommendAsync(
             host, "https://shop.example", "productId=a&customerId=ann", "/v1/recommendations/explain");
@@ -29,7 +28,6 @@ public sealed class PageTests
         var response = await own.Content.ReadFromJsonAsync<JsonElement>();
         Assert.Equal(["customerId"], response.GetProperty("ignored").Deserialize<string[]>()!);
         Assert.NotEqual(0, response.GetProperty("items").GetArrayLength());
-        Assert.Equal(HttpStatusCode.OK, similar.StatusCode);
         Assert.Equal(HttpStatusCode.Forbidden, foreign.StatusCode);
         Assert.Equal(HttpStatusCode.Unauthorized, explained.StatusCode);
     }

@@ -108,7 +108,7 @@ public sealed partial class ComposeTests
     [Theory]
     [InlineData(ConsoleUrl, "/mcp /login")]
     [InlineData($"{ApiUrl}/ingestion", "/v1/t /v1/track /v1/events /mp/collect /sourceConfig/ /ecom-shopify.js")]
-    [InlineData($"{ApiUrl}/recommendation", "/v1/recommendations/rank /v1/products/gid%3A%2F%2Fshop%2F7/similar")]
+    [InlineData($"{ApiUrl}/recommendation", "/v1/recommendations/rank")]
     public async Task Public_routes_reach_their_service(string address, string paths)
     {
         using var http = await ConnectToProxyAsync();

@@ -106,7 +106,7 @@ internal sealed class GrowthProbe(TrialSystem trial)
                 perSecond: 100,
                 (n, stopped) => http.PostAsJsonAsync(trial.Client.Address("fraud", "/v1/assess"), Payment(n), stopped),
                 cancellation),
-            "logPage" => await Read("ingestion", n => $"/v1/log?limit=100&after={_cursors[n % _cursors.Length]}", 100),
+            "logPage" => await Read("ingestion", n => $"/v1/log?limit=100&cursor={_cursors[n % _cursors.Length]}", 100),
             _ => throw new ArgumentOutOfRangeException(nameof(row), row, "Not one of the rows."),
         };
     }

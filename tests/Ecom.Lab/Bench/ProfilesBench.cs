@@ -74,7 +74,7 @@ internal sealed class ProfilesBench(SystemClient client)
         for (var skip = 0; skip < Customers; skip += Page)
         {
             var rows = await client.GetAsync(
-                "profiling", $"/v1/predictions?limit={Page}&skip={skip}", cancellation) as JsonArray ?? [];
+                "profiling", $"/v1/predictions?limit={Page}&cursor={skip}", cancellation) as JsonArray ?? [];
             found.AddRange(rows.Select(row => client.Address(
                 "profiling", $"/v1/customers/{Uri.EscapeDataString(row!["customerId"]!.GetValue<string>())}/profile")));
             if (rows.Count < Page)

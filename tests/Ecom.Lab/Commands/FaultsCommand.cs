@@ -21,9 +21,9 @@ internal static class FaultsCommand
 
     private static readonly Option<int> _rate = Integer("--rate", "Events offered a second.", 800);
 
-    private static readonly Option<int?> _maxSeconds = new("--max-seconds", "--most-seconds")
+    private static readonly Option<int?> _maxSeconds = new("--max-seconds")
     {
-        Description = "Fails the run if a recovery takes longer (deprecated name: --most-seconds).",
+        Description = "Fails the run if a recovery takes longer.",
         Validators = { RequirePositive },
     };
 

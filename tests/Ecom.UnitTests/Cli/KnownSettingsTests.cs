@@ -12,9 +12,8 @@ public sealed class KnownSettingsTests
     [InlineData("ingestion__basecurrency")]
     [InlineData("Ingestion__Rates__0__Rate")]
     [InlineData("Fraud__Rules__device_ring__Enabled")]
-    [InlineData("FeatureStore__TrainingRows")]
     [InlineData("FeatureStore__MaxTrainingRows")]
-    [InlineData("fraud__rings__mostcustomers")]
+    [InlineData("fraud__rings__maxcustomers")]
     [InlineData("Messaging__Subscribers__3")]
     [InlineData("Keys__DefaultRequestsPerSecond")]
     [InlineData("Retention__InboxDays")]
@@ -26,7 +25,7 @@ public sealed class KnownSettingsTests
     [InlineData("Ingestion__BaseCurrency__Code", "Ingestion__BaseCurrency")]
     [InlineData("Ingestion__Rates__1__Curency", "Ingestion__Rates__1__Currency")]
     [InlineData("Fraud__Rules__device_ring__Wen", "Fraud__Rules__device_ring__When")]
-    [InlineData("Recommendation__RedisPatiense", "Recommendation__RedisTimeout")]
+    [InlineData("FeatureStore__TrainingRows", "FeatureStore__MaxTrainingRows")]
     [InlineData("Retention__InboxDay", "Retention__InboxDays")]
     public void For_a_misspelt_name_the_nearest_one_is_found(string variable, string nearest) =>
         Assert.Equal(nearest, _known.Value.Suggest(variable));

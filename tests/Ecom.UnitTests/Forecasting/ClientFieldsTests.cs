@@ -30,7 +30,6 @@ public sealed class ClientFieldsTests
         (typeof(StockHealth), typeof(Ecom.Client.StockHealth)),
         (typeof(NotRestocked), typeof(Ecom.Client.NotRestocked)),
         (typeof(WhatIfResponse), typeof(Ecom.Client.WhatIfAnswer)),
-        (typeof(BestPriceResponse), typeof(Ecom.Client.BestPriceAnswer)),
         (typeof(Correction), typeof(Ecom.Client.ForecastCorrection)),
         (typeof(Accuracy), typeof(Ecom.Client.ForecastAccuracy)),
     ];

@@ -36,9 +36,9 @@ public sealed class FraudConfigurationTests
     [InlineData("Fraud:ReveiwAt", "ReveiwAt")]
     public void An_unknown_setting_is_rejected_by_name(string key, string named)
     {
-        var rejected = Assert.Throws<InvalidOperationException>(() => Read(key, "0.4"));
+        var rejected = Assert.Throws<OptionsValidationException>(() => Read(key, "0.4"));
 
-        Assert.Contains($"'{named}'", rejected.ToString(), StringComparison.Ordinal);
+        Assert.Contains($"{named} is not a setting", rejected.ToString(), StringComparison.Ordinal);
     }
 
     private static FraudOptions Read(string key, string value)

@@ -152,44 +152,6 @@ public sealed class DiagnosticTests
     }
 
     [Theory]
-    [InlineData("""5""", "$", "Expected an object with a kind.")]
-    [InlineData("""{"kind":"script"}""", "$.kind", "The kinds are")]
-    [InlineData("""{"kind":"and","of":[{"kind":"boolean","value":true}]}""", "$.of", "at least two")]
-    [InlineData("""{"kind":"not","of":{"kind":"boolean","value":1}}""", "$.of.value", "Expected true or false.")]
-    [InlineData("""{"kind":"feature","name":"a or true"}""", "$.name", "Expected the name of a feature")]
-    [InlineData("""{"kind":"feature","name":"x","run":1}""", "$.run", "This property is not allowed here.")]
-    [InlineData("""{"kind":"text","value":"\ud800"}""", "$.value", "half of a surrogate pair")]
-    [InlineData(
-        """{"kind":"compare","operator":"~","left":{"kind":"number","value":1},"right":{"kind":"number","value":1}}""",
-        "$.operator", "The operators are")]
-    [InlineData("""{"kind":"in","value":{"kind":"feature","name":"country"}}""", "$", "items or list")]
-    [InlineData("""{"kind":"number","value":1e999}""", "$.value", "Expected a finite number.")]
-    public void An_error_in_json_has_a_path(string json, string path, string message)
-    {
-        using var document = JsonDocument.Parse(json);
-
-        Assert.False(Vector.Language.TryCompile(document.RootElement, out _, out var diagnostics));
-
-        Assert.Equal(path, Assert.Single(diagnostics).Path);
-        Assert.Contains(message, diagnostics[0].Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Deep_json_is_rejected_and_a_type_error_in_json_has_a_position_in_its_text()
-    {
-        var deep = string.Concat(Enumerable.Repeat("""{"kind":"not","of":""", 100))
-            + """{"kind":"boolean","value":true}""" + new string('}', 100);
-        using var nested = JsonDocument.Parse(deep, new JsonDocumentOptions { MaxDepth = 500 });
-        using var wrong = JsonDocument.Parse(
-            """{"kind":"not","of":{"kind":"feature","name":"amount"}}""");
-
-        Assert.False(Vector.Language.TryCompile(nested.RootElement, out _, out var diagnostics));
-        Assert.Equal("too-expensive", diagnostics[0].Code);
-        Assert.False(Vector.Language.TryCompile(wrong.RootElement, out _, out diagnostics));
-        Assert.Equal(("type", 4), (diagnostics[0].Code, diagnostics[0].Offset));
-    }
-
-    [Theory]
     [InlineData("1st")]
     [InlineData("a b")]
     [InlineData("list")]

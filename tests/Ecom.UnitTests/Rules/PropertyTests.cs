@@ -46,21 +46,15 @@ public sealed class PropertyTests
     }
 
     [Fact]
-    public void Text_and_json_are_two_forms_of_one_tree()
+    public void A_written_tree_is_read_back_as_the_same_text()
     {
         for (var seed = 0; seed < Rules; seed++)
         {
             var tree = new RandomRules(seed).Condition(depth: 1 + (seed % 4));
             var text = ExpressionText.Write(tree);
-            var json = ExpressionJson.ToElement(tree);
 
             Assert.True(Parser.TryParse(text, _wide, out var fromText, out var error), $"{text}: {error}");
-            Assert.Equal(json.GetRawText(), ExpressionJson.ToElement(fromText).GetRawText());
             Assert.Equal(text, ExpressionText.Write(fromText));
-
-            Assert.True(JsonParser.TryParse(json, _wide, out var fromJson, out error), $"{json}: {error}");
-            Assert.Equal(text, ExpressionText.Write(fromJson));
-            Assert.Equal(json.GetRawText(), ExpressionJson.ToElement(fromJson).GetRawText());
         }
     }
 

@@ -23,7 +23,7 @@ internal sealed class AlertOracle(TrialSystem trial, Findings findings)
         var payments = new HashSet<string>();
         for (long after = 0; ;)
         {
-            var page = await trial.GetAsync("fraud", $"/v1/alerts?limit={Page}&after={after}", cancellation);
+            var page = await trial.GetAsync("fraud", $"/v1/alerts?limit={Page}&cursor={after}", cancellation);
             var items = page["items"]!.AsArray();
             foreach (var alertId in items.Select(item => item!["raised"]!["alertId"]!.GetValue<Guid>()))
             {
@@ -47,7 +47,7 @@ internal sealed class AlertOracle(TrialSystem trial, Findings findings)
     {
         for (var after = ""; ;)
         {
-            var path = $"/v1/alerts/{alertId}/payments?limit={Page}&after={Uri.EscapeDataString(after)}";
+            var path = $"/v1/alerts/{alertId}/payments?limit={Page}&cursor={Uri.EscapeDataString(after)}";
             var page = await trial.GetAsync("fraud", path, cancellation);
             var items = page["items"]!.AsArray();
             foreach (var payment in items.Select(item => item!["paymentId"]!.GetValue<string>()))

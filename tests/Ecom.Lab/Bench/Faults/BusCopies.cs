@@ -37,7 +37,7 @@ internal sealed class BusCopies(TrialSystem trial, int copies, int seed) : IAsyn
         while (true)
         {
             var last = stop.IsCompleted;
-            var path = $"/v1/log?limit=2000{(cursor is null ? "" : $"&after={Uri.EscapeDataString(cursor)}")}";
+            var path = $"/v1/log?limit=2000{(cursor is null ? "" : $"&cursor={Uri.EscapeDataString(cursor)}")}";
             var page = await trial.Client.TryGetAsync("ingestion", path, cancellation);
             cursor = page?["next"]?.GetValue<string>() ?? cursor;
             var found = page?["messages"]?.AsArray().Select(Read).ToArray() ?? [];

@@ -34,7 +34,7 @@ internal sealed record StoredDecision
         var decisions = new List<StoredDecision>();
         for (var after = ""; ;)
         {
-            var path = $"/v1/decisions/verification?limit={Page}&after={Uri.EscapeDataString(after)}";
+            var path = $"/v1/decisions/verification?limit={Page}&cursor={Uri.EscapeDataString(after)}";
             var page = await trial.GetAsync("fraud", path, cancellation);
             var items = page["items"].Deserialize<List<StoredDecision>>(JsonSerializerOptions.Web)!;
             decisions.AddRange(items);

@@ -157,7 +157,7 @@ internal sealed class TrialSystem : IDisposable
     {
         while (true)
         {
-            var path = $"/v1/log?limit=5000{(after is null ? "" : $"&after={Uri.EscapeDataString(after)}")}";
+            var path = $"/v1/log?limit=5000{(after is null ? "" : $"&cursor={Uri.EscapeDataString(after)}")}";
             var page = await GetAsync("ingestion", path, cancellation);
             take(page["messages"]!.AsArray());
             after = page["next"]!.GetValue<string>();

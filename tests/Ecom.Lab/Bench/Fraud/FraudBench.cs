@@ -190,7 +190,7 @@ internal sealed class FraudBench(SystemClient client, IngestionTarget target, In
         for (var seen = 0; seen < Verified;)
         {
             var page = await client.GetAsync(
-                Service, $"/v1/decisions/verification?limit=500&after={Uri.EscapeDataString(after)}", cancellation);
+                Service, $"/v1/decisions/verification?limit=500&cursor={Uri.EscapeDataString(after)}", cancellation);
             var items = page!["items"]!.AsArray()
                 .Where(item => string.CompareOrdinal(item!["paymentId"]!.GetValue<string>(), last) < 0).ToArray();
             changed += items.Count(item => item!["same"]?.GetValue<bool>() != true);
