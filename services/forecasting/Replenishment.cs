@@ -25,7 +25,6 @@ internal static class Replenishment
         services.AddSingleton<ProductStockReader>();
         services.AddSingleton<ReorderStore>();
         services.AddSingleton<ProposalStore>();
-        services.AddSingleton<PurchaseOrderStore>();
         services.AddSingleton<StockHealthStore>();
         services.AddSingleton<LostSalesReader>();
         services.AddSingleton<ServiceLevelReader>();
@@ -38,7 +37,6 @@ internal static class Replenishment
     {
         app.MapReorders();
         app.MapRestocking();
-        app.MapPurchaseOrders();
         app.MapPurchases();
         app.MapBuyingPlan();
         app.MapSupply();

@@ -42,31 +42,6 @@ public sealed partial class PlanningClient
     public IAsyncEnumerable<NotRestocked> GetNotRestockedAsync(CancellationToken cancellation = default) =>
         ReadPagesAsync<NotRestocked>("v1/restocking", [], cancellation);
 
-    /// <summary>Lists purchase orders, newest first.</summary>
-    /// <param name="state">placed, partly_received, received or cancelled; null for all.</param>
-    /// <param name="supplier">The supplier to filter by; null for all.</param>
-    /// <param name="cancellation">Cancels the request.</param>
-    public IAsyncEnumerable<SupplierOrder> GetPurchaseOrdersAsync(
-        string? state = null, string? supplier = null, CancellationToken cancellation = default) =>
-        ReadPagesAsync<SupplierOrder>("v1/purchase-orders", [("state", state), ("supplier", supplier)], cancellation);
-
-    /// <summary>Records a purchase order without a proposal. Its units count as on order until they arrive.</summary>
-    /// <remarks>
-    /// This request is not retried. If there is no response, check the purchase orders before placing it again.
-    /// </remarks>
-    public Task<SupplierOrder> PlacePurchaseOrderAsync(
-        NewSupplierOrder order, CancellationToken cancellation = default) =>
-        _requests.PostOnceAsync<SupplierOrder>("v1/purchase-orders", order, cancellation);
-
-    /// <summary>Records a delivery for a purchase order. It counts as stock until the next report.</summary>
-    /// <param name="orderId">The order, or the proposal that was accepted.</param>
-    /// <param name="quantity">The total units received so far, so repeating the request changes nothing.</param>
-    /// <param name="cancellation">Cancels the request.</param>
-    public Task<SupplierOrder> ReceivePurchaseOrderAsync(
-        Guid orderId, int quantity, CancellationToken cancellation = default) =>
-        _requests.SendAsync<SupplierOrder>(
-            HttpMethod.Post, $"v1/purchase-orders/{orderId}/received", new { quantity }, cancellation);
-
     /// <summary>Gets a product's expected stock for each day of the coming year.</summary>
     public Task<ProjectedStock> GetStockProjectionAsync(string productId, CancellationToken cancellation = default) =>
         _requests.SendAsync<ProjectedStock>(HttpMethod.Get, Path(productId, "stock-projection"), null, cancellation);

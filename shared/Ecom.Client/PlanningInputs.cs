@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Ecom.Client;
 
 /// <summary>Days on which the shop sells more or less than usual.</summary>

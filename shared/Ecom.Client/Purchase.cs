@@ -64,7 +64,7 @@ public sealed record Purchase
 /// <summary>One product of a purchase order.</summary>
 public sealed record PurchaseLine
 {
-    /// <summary>The ID of the line. It is the orderId in /v1/purchase-orders, and the ID of its proposal.</summary>
+    /// <summary>The ID of the line, which is also that of its proposal.</summary>
     public required Guid LineId { get; init; }
 
     /// <summary>The number of the line within its order, from 1.</summary>

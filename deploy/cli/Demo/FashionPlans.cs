@@ -45,7 +45,7 @@ internal static class FashionPlans
         }
 
         // A repeated demo must not order twice.
-        if ((await client.GetAsync(Service, "/v1/purchase-orders?limit=1", cancellation)).Rows().Count > 0)
+        if ((await client.GetAsync(Service, "/v1/purchasing/orders?limit=1", cancellation)).Rows().Count > 0)
         {
             return;
         }

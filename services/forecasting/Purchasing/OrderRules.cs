@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Purchasing;
 
-/// <summary>Validates purchase orders, whether they are placed from a proposal or manually.</summary>
+/// <summary>Validates the purchase orders that are placed from proposals.</summary>
 internal static class OrderRules
 {
     public const int MaxUnits = 1_000_000_000;
@@ -15,11 +15,9 @@ internal static class OrderRules
             ? ("body", $"quantity must be 1 to {MaxUnits}, expectedAt must not be over.")
             : null;
 
-    /// <summary>The error for a received quantity that is negative or exceeds the order.</summary>
-    public static ValidationProblem TooMany(PurchaseOrder? order) => ApiErrors.Invalid(
-        "quantity",
-        order is null ? "At least 0: all units received so far."
-            : $"Only {order.Quantity} were ordered. If more arrived, change the quantity of the order first.");
+    /// <summary>The error for a received quantity that exceeds the order.</summary>
+    public static ValidationProblem TooMany(int ordered) => ApiErrors.Invalid(
+        "quantity", $"Only {ordered} were ordered. If more arrived, change the quantity of the order first.");
 
     /// <summary>The error for an order quantity below the quantity already received.</summary>
     public static ValidationProblem TooFew(int received) =>

@@ -19,6 +19,8 @@ internal static class PurchaseEndpoints
     private const string Key = "The number or ID of the order, or the ID of one of its lines.";
     private const int MaxPageSize = 500;
 
+    private static readonly string[] _states = ["placed", "partly_received", "received", "cancelled"];
+
     public static void MapPurchases(this IEndpointRouteBuilder app)
     {
         app.MapGet(Orders, GetPurchases)
@@ -104,7 +106,7 @@ internal static class PurchaseEndpoints
         int? limit = null)
     {
         var problem = ListQuery.ValidatePage(format, limit, MaxPageSize)
-            ?? ListQuery.Validate(PurchaseOrderStore.States, state, format, limit)
+            ?? ListQuery.Validate(_states, state, format, limit)
             ?? await SupplierQuery.ValidateAsync(suppliers, supplier, cancellation);
         if (problem is not null)
         {

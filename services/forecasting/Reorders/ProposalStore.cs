@@ -20,16 +20,28 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
          where product_id = reorder_proposals.product_id)
         """;
 
+    private const string OrderState = """
+        case when cancelled_at is not null then 'cancelled'
+             when received_quantity >= purchase_orders.quantity then 'received'
+             when received_quantity > 0 then 'partly_received'
+             else 'placed' end
+        """;
+
+    private const string OrderNumber = """
+        (select number from purchase_order_lines join purchase_order_headers using (header_id)
+         where order_id = purchase_orders.order_id)
+        """;
+
     private const string Proposals = $"""
         proposals as (
             select reorder_proposals.*, products.name, coalesce(purchase_orders.supplier, supply.supplier) as supplier,
                    nullif(forecasts.units_set_aside, 0) as units_set_aside,
                    purchase_orders.quantity as ordered_quantity, expected_at,
-                   {PurchaseOrderStore.Number} as order_number,
+                   {OrderNumber} as order_number,
                    case when order_id is null then coalesce(supply.unit_cost, products.cost)
                         else purchase_orders.unit_cost end as unit_cost,
                    coalesce(received_quantity, 0) as received_quantity,
-                   case when order_id is not null then {PurchaseOrderStore.State} end as order_state,
+                   case when order_id is not null then {OrderState} end as order_state,
                    coalesce(projected.back_orders, 0) as back_orders, runs_out_on, order_by, units_lost, bridges_until,
                    expected_demand, expected_returns, order_on, revised_on, withdrawn_because,
                    coalesce(safety_stock_limited, false) as safety_stock_limited,
@@ -110,6 +122,20 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
     {
         await purchases.ChangeLineAsync(order.ProposalId, Accept, GetArguments(order, by), cancellation);
         return await FindAsync(order.ProposalId, cancellation);
+    }
+
+    /// <summary>Records the total units received, unless the order was cancelled or is for fewer units.</summary>
+    /// <returns>The current proposal, or null if it does not exist.</returns>
+    public async Task<ReorderProposal?> ReceiveAsync(Guid orderId, int quantity, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update purchase_orders set received_quantity = @quantity, received_at = @now
+            where order_id = @orderId and cancelled_at is null and quantity >= @quantity
+              and received_quantity <> @quantity
+            """;
+
+        await purchases.ChangeLineAsync(orderId, Sql, new { orderId, quantity, now = clock.GetUtcNow() }, cancellation);
+        return await FindAsync(orderId, cancellation);
     }
 
     /// <summary>Accepts the proposals if all of them exist and are open, and otherwise none.</summary>

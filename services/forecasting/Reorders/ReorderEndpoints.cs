@@ -151,29 +151,21 @@ internal static class ReorderEndpoints
 
     private static async Task<Results<Ok<ReorderProposal>, NotFound, ValidationProblem, ProblemHttpResult>>
         ReceiveReorderProposal(
-        Guid proposalId,
-        ReceivedUnits received,
-        ProposalStore proposals,
-        PurchaseOrderStore orders,
-        CancellationToken cancellation)
+        Guid proposalId, ReceivedUnits received, ProposalStore proposals, CancellationToken cancellation)
     {
         if (received.Quantity < 0)
         {
-            return OrderRules.TooMany(null);
+            return ApiErrors.Invalid("quantity", "At least 0: all units received so far.");
         }
 
-        if (await proposals.FindAsync(proposalId, cancellation) is not { } proposal)
+        return await proposals.ReceiveAsync(proposalId, received.Quantity, cancellation) switch
         {
-            return TypedResults.NotFound();
-        }
-
-        return await orders.ReceiveAsync(proposalId, received.Quantity, cancellation) switch
-        {
-            null => ApiErrors.Conflict("Not ordered", $"The proposal is {proposal.State}: accept it first."),
-            { State: "cancelled" } => OrderRules.Cancelled(),
-            { } order when order.Quantity < received.Quantity => OrderRules.TooMany(order),
-            { } order => TypedResults.Ok(
-                proposal with { ReceivedQuantity = order.ReceivedQuantity, OrderState = order.State }),
+            null => TypedResults.NotFound(),
+            { OrderState: null, State: var state } =>
+                ApiErrors.Conflict("Not ordered", $"The proposal is {state}: accept it first."),
+            { OrderState: "cancelled" } => OrderRules.Cancelled(),
+            { OrderedQuantity: { } ordered } when ordered < received.Quantity => OrderRules.TooMany(ordered),
+            { } proposal => TypedResults.Ok(proposal),
         };
     }
 
@@ -222,4 +214,16 @@ internal sealed record ReceivedUnits
 {
     /// <summary>The total number of units received so far. Sending the same number again changes nothing.</summary>
     public required int Quantity { get; init; }
+}
+
+/// <summary>The quantity and delivery time of an order placed from a proposal.</summary>
+/// <example>{"quantity": 144}</example>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
+internal sealed record PlacedOrder
+{
+    /// <summary>The number of units. The default is the proposed quantity.</summary>
+    public int? Quantity { get; init; }
+
+    /// <summary>The expected delivery time. The default is the end of the lead time.</summary>
+    public DateTimeOffset? ExpectedAt { get; init; }
 }

@@ -44,8 +44,9 @@ public sealed class DraftTests(DemoShop shop)
         await tab.SeeAsync($"{products.Names[1]} has changed to 200", tab.Dialog);
         await tab.SubmitAsync();
 
-        var lines = await colleague.GetAsync(Service, $"/v1/purchase-orders?supplier={products.Supplier}");
-        Assert.Equal([60, 240], lines.AsArray().Select(line => (int)line!["quantity"]!).Order());
+        var orders = await colleague.GetAsync(Service, $"/v1/purchasing/orders?supplier={products.Supplier}");
+        var lines = orders.AsArray().SelectMany(order => order!["lines"]!.AsArray());
+        Assert.Equal([60, 240], lines.Select(line => (int)line!["quantity"]!).Order());
         await WaitForDraftsAsync(tab, 0);
     }
 

@@ -25,8 +25,9 @@ public sealed class InputTests(DemoShop shop)
         await tab.FillAsync("Unit price", "4,80", tab.Dialog);
         await tab.SubmitAsync();
 
-        var orders = await shop.As(Roles.Planner).GetAsync("forecasting", "/v1/purchase-orders?productId=p-0002");
-        Assert.Contains((17, 480), orders.AsArray().Select(one => ((int)one!["quantity"]!, (int?)one["unitCost"])));
+        var orders = await shop.As(Roles.Planner).GetAsync("forecasting", "/v1/purchasing/orders?productId=p-0002");
+        var lines = orders.AsArray().SelectMany(order => order!["lines"]!.AsArray());
+        Assert.Contains((17, 480), lines.Select(one => ((int)one!["quantity"]!, (int?)one["unitCost"])));
     }
 
     [Fact]

@@ -13,7 +13,7 @@ public sealed class ProductSearchTests(DemoShop shop)
     private static readonly string[] _lists =
     [
         "forecasts", "stock-health", "reorder-proposals", "price-advice", "buying-plan/products", "groups",
-        "purchase-orders", "purchasing/orders",
+        "purchasing/orders",
     ];
 
     private static readonly string[] _found =
@@ -51,7 +51,8 @@ public sealed class ProductSearchTests(DemoShop shop)
             price = 2,
             stock = 1,
         });
-        await planner.PostAsync(Service, "/v1/purchase-orders", new { productId = products.Ids[0], quantity = 1 });
+        var lines = new[] { new { productId = products.Ids[0], quantity = 1 } };
+        await planner.PostAsync(Service, "/v1/purchasing/orders", new { lines });
         await Eventually.BeTrueAsync(async () => await CountAsync(Service, "groups", "walnut") == 1);
 
         foreach (var (service, list) in _lists.Select(list => (Service, list)).Prepend(("ingestion", "products")))

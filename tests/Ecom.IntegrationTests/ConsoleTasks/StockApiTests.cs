@@ -48,8 +48,8 @@ public sealed class StockApiTests(DemoShop shop)
 
         var statuses = await Task.WhenAll(AcceptAsync(all[0], all[1]), AcceptAsync(all[2], all[1]));
         Assert.Equal([HttpStatusCode.OK, HttpStatusCode.Conflict], statuses.Order());
-        var orders = await _planner.GetAsync(Service, $"/v1/purchase-orders?supplier={products.Supplier}");
-        Assert.Equal(2, orders.AsArray().Count);
+        var orders = await _planner.GetAsync(Service, $"/v1/purchasing/orders?supplier={products.Supplier}");
+        Assert.Equal(2, orders.AsArray().Sum(order => order!["lines"]!.AsArray().Count));
 
         async Task<HttpStatusCode> AcceptAsync(params object?[] proposals)
         {
@@ -68,10 +68,6 @@ public sealed class StockApiTests(DemoShop shop)
             ($"reorder-proposals/{ids[1]}/accept", new { quantity = 500 }),
             ($"reorder-proposals/{ids[1]}/received", new { quantity = 1 }),
             ($"reorder-proposals/{ids[2]}/dismiss", null),
-            ($"purchase-orders/{ids[1]}/change", new { quantity = 400 }),
-            ($"purchase-orders/{ids[1]}/received", new { quantity = 2 }),
-            ($"purchase-orders/{ids[1]}/cancel", null),
-            ("purchase-orders", new { productId = products.Ids[1], quantity = 100 }),
             ("purchasing/orders", new { number, lines = new[] { new { productId, quantity = 9 } } }),
             ($"purchasing/orders/{number}/change", new { note = "Urgent" }),
             ($"purchasing/orders/{number}/received", new { lines = new[] { new { productId, receivedQuantity = 1 } } }),

@@ -122,20 +122,10 @@ public sealed partial class ForecastingPlanTests(Backends backends)
 
         await AssertCheapAsync<ProposalStore>(store => store.ReadAsync(new(), Page, Page, default));
         await AssertCheapAsync<ProposalStore>(store => store.ReadAsync(new("open", "s0"), 0, Page, default));
-        foreach (var state in new[] { null, "placed", "partly_received", "received" })
-        {
-            await AssertCheapAsync<PurchaseOrderStore>(
-                store => store.ReadAsync(new(state), 0, Page, default));
-        }
-
-        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(new(), Page, Page, default));
-        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(new() { Late = true }, 0, Page, default));
-        await AssertCheapAsync<PurchaseOrderStore>(store => store.ReadAsync(new(null, "s1"), 0, Page, default));
         await AssertCheapAsync<SupplierStore>(store => store.ReadAsync(null, 2 * Page, Page, default));
         await AssertCheapAsync<ProposalStore>(
             store => store.ReadAsync(new("open", Sort: "-revenueAtRisk"), 0, Page, default));
         await AssertCheapAsync<ProposalStore>(store => store.CountAsync(new("open"), default));
-        await AssertCheapAsync<PurchaseOrderStore>(store => store.CountAsync(new() { Open = true }, default));
         await AssertCheapAsync<SupplyStore>(store => store.ReadOwnAsync("s1", null, 0, Page, default));
         await AssertCheapAsync<SupplierTotalReader>(store => store.ReadAsync(0, Page, default));
     }
@@ -152,8 +142,6 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         await AssertCheapAsync<MarketPriceStore>(store => store.ReadAsync("p1", "EUR", year, default));
         await AssertCheapAsync<SalesStore>(store => store.FindUnknownAsync(["p1", "x"], default));
         await AssertCheapAsync<SupplyStore>(store => store.FindAsync("p1", default));
-        await AssertCheapAsync<PurchaseOrderStore>(
-            store => store.PlaceAsync(new ManualOrderRequest { ProductId = "p1", Quantity = 1 }, "test", 7, default));
         await AssertCheapAsync<ProposalStore>(store => store.FindAsync(Guid.NewGuid(), default));
         await AssertCheapAsync<SupplierStore>(store => store.FindAsync("s1", default));
         await AssertCheapAsync<SupplierStore>(store => store.DeleteAsync("s0", default));

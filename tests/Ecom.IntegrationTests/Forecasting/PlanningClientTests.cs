@@ -50,9 +50,8 @@ public sealed class PlanningClientTests
         var planning = provider.GetRequiredService<PlanningClient>();
 
         line.LosesNext = true;
-        var lost = await Assert.ThrowsAsync<EcomRequestException>(
-            () => planning.PlacePurchaseOrderAsync(new NewSupplierOrder("tea", 40)));
-        Assert.Equal((0, 1), (lost.Status, await shop.CountAsync("purchase_orders")));
+        await planning.PlacePurchaseAsync(new() { Lines = [new() { ProductId = "tea", Quantity = 40 }] });
+        Assert.Equal(1, await shop.CountAsync("purchase_orders"));
 
         // Idempotent requests are retried.
         line.LosesNext = true;
@@ -66,12 +65,12 @@ public sealed class PlanningClientTests
         var supply = await read.GetSupplyAsync("tea");
         Assert.Equal((Supplier, 4, 6, 550), (supply.Supplier, supply.LeadTimeDays, supply.PackSize, supply.UnitCost));
 
-        var placed = await ops.PlacePurchaseOrderAsync(new NewSupplierOrder("tea", 60));
-        Assert.Equal((Supplier, placed.PlacedAt.AddDays(4)), (placed.Supplier, placed.ExpectedAt));
-        var received = await ops.ReceivePurchaseOrderAsync(placed.OrderId, 24);
-        Assert.Equal(("partly_received", 60, 24), (received.State, received.Quantity, received.ReceivedQuantity));
-        Assert.Equal([received], await read.GetPurchaseOrdersAsync("partly_received", Supplier).ToListAsync());
-        Assert.Empty(await read.GetPurchaseOrdersAsync("received").ToListAsync());
+        var placed = await ops.PlacePurchaseAsync(new() { Lines = [new() { ProductId = "tea", Quantity = 60 }] });
+        Assert.Equal(Supplier, placed.Supplier);
+        await ops.ReceivePurchaseAsync(placed.Number, [new() { ProductId = "tea", ReceivedQuantity = 24 }]);
+        var received = await read.GetPurchasesAsync("partly_received", Supplier).SingleAsync();
+        Assert.Equal((60, 24), (received.Lines[0].Quantity, received.Lines[0].ReceivedQuantity));
+        Assert.Empty(await read.GetPurchasesAsync("received").ToListAsync());
 
         var supplier = new ShopSupplier(Supplier, Supplier, 4, null, null, 6, 1, 1, null);
         Assert.Equal(

@@ -81,8 +81,7 @@ public sealed class PriceAdviceTests : IAsyncLifetime
         var one = await AdviseAsync();
         await SellOutAsync("tee-m");
         var none = await AdviseAsync();
-        using var ordered = await Planner.PostAsJsonAsync(
-            "/v1/purchase-orders", new { productId = "tee-m", quantity = 500 });
+        await _shop.BuyAsync("tee-m", 500);
 
         Assert.Equal(("raise", "raise"), (both.Action, one.Action));
         Assert.Equal(0.5, (double)one.Revenue / both.Revenue, 0.05);

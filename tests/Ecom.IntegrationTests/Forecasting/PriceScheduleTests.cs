@@ -46,7 +46,7 @@ public sealed class PriceScheduleTests : IAsyncLifetime
         await _shop.SellAsync("hat", 35, _ => 10);
         await _shop.ForecastAllAsync();
         await _shop.ReadProposalsAsync(open => open is [{ ProductId: "hat" }], "?state=open");
-        await PostAsync("purchase-orders", new { productId = "coat", quantity = 200 }, 201);
+        await PostAsync("purchasing/orders", new { lines = new[] { new { productId = "coat", quantity = 200 } } }, 201);
         var clearBy = new DateOnly(2026, 12, 26);
         (object Request, int Status, string Text)[] cases =
         [

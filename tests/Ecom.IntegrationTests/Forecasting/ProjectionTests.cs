@@ -40,7 +40,7 @@ public sealed class ProjectionTests : IAsyncLifetime
         await Shop.PassAsync(20);
         await SendAsync(Tea(70) with { ChangedAt = Shop.Clock.Now.AddDays(-363), Backfill = true });
         await SendAsync(Tea(20) with { Backfill = true });
-        await OrderAsync(500, days: 90);
+        await Shop.BuyAsync("tea", 500, days: 90);
 
         var (health, proposal) = (await ReadHealthAsync(), (await FindProposalAsync())!);
         Assert.Equal(("low", Today.AddDays(2), Today.AddDays(-5)), (health.State, health.RunsOutOn, health.OrderBy));
@@ -76,7 +76,7 @@ public sealed class ProjectionTests : IAsyncLifetime
     public async Task A_late_order_counts_until_a_report_shows_it_or_it_is_too_old()
     {
         await SendAsync(Tea(20));
-        await OrderAsync(200, days: 3);
+        await Shop.BuyAsync("tea", 200, days: 3);
         await Shop.PassAsync(5);
 
         Assert.Null(await FindProposalAsync());
@@ -85,7 +85,7 @@ public sealed class ProjectionTests : IAsyncLifetime
         Assert.True(await ReadHealthAsync() is { State: "healthy", UnderWay: 0, LateUnits: 0 });
 
         await SendAsync(Tea(20));
-        await OrderAsync(200, days: 1);
+        await Shop.BuyAsync("tea", 200, days: 1);
         await Shop.PassAsync(30);
         Assert.Null(await FindProposalAsync());
         await Shop.PassAsync(2);
@@ -96,7 +96,7 @@ public sealed class ProjectionTests : IAsyncLifetime
     public async Task Received_goods_count_once_whether_the_report_comes_before_or_after()
     {
         await SendAsync(Tea(5));
-        var order = await OrderAsync(1_000, days: 90);
+        var order = await Shop.BuyAsync("tea", 1_000, days: 90);
 
         Assert.Equal(215, await ReceiveAsync(210));
         Assert.Equal(206, await ReceiveAsync(201));
@@ -120,7 +120,7 @@ public sealed class ProjectionTests : IAsyncLifetime
         async Task<int> ReceiveAsync(int total)
         {
             Shop.Clock.Now += TimeSpan.FromSeconds(1);
-            await Buyer.ReceivePurchaseOrderAsync(order, total);
+            await Shop.ReceiveAsync(order, total);
             return await ReadStockAsync();
         }
     }
@@ -171,12 +171,12 @@ public sealed class ProjectionTests : IAsyncLifetime
     {
         await SendAsync(Shop.Product("kit", 0) with { Components = [new() { ProductId = "tea", Quantity = 9 }] });
         await SendAsync(Tea(20));
-        var order = await OrderAsync(100, days: 1);
+        var order = await Shop.BuyAsync("tea", 100, days: 1);
         await Shop.PublishAsync(Order("kits", "kit", 10, Shop.Clock.Now) with { Backfill = true });
         await Shop.ConsumedAsync();
         await SendAsync(Tea(30));
 
-        await Buyer.ReceivePurchaseOrderAsync(order, 100);
+        await Shop.ReceiveAsync(order, 100);
 
         Assert.Equal(30, await ReadStockAsync());
     }
@@ -188,13 +188,6 @@ public sealed class ProjectionTests : IAsyncLifetime
         await Shop.PublishAsync(product);
         await Shop.ConsumedAsync();
         Shop.Clock.Now += TimeSpan.FromSeconds(1);
-    }
-
-    private async Task<Guid> OrderAsync(int quantity, int days)
-    {
-        using var response = await Shop.Service.CreateClient("ops").PostAsJsonAsync(
-            "/v1/purchase-orders", new { productId = "tea", quantity, expectedAt = Shop.Clock.Now.AddDays(days) });
-        return (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("orderId").GetGuid();
     }
 
     // Returns the stock less back-orders, on which the recount and the history must agree.

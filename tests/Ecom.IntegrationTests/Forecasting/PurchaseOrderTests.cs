@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using Ecom.Client;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -9,7 +10,7 @@ namespace Ecom.IntegrationTests.Forecasting;
 /// <summary>Tests purchase orders from placement to the last received unit.</summary>
 public sealed class PurchaseOrderTests : IAsyncLifetime
 {
-    private const string Orders = "/v1/purchase-orders";
+    private const string Orders = "/v1/purchasing/orders";
 
     private RunningForecasting? _running;
 
@@ -23,9 +24,8 @@ public sealed class PurchaseOrderTests : IAsyncLifetime
     public async Task A_manual_order_counts_as_stock_and_can_be_received_in_parts()
     {
         var proposal = await ProposeAsync();
-        var placed = await PostAsync(
-            Orders, new { productId = "tea", quantity = 40, expectedAt = Shop.Clock.Now.AddDays(3) });
-        Assert.Equal((40, "placed", false), (placed.Quantity, placed.State, placed.Late));
+        var placed = await Shop.BuyAsync("tea", 40, days: 3);
+        Assert.Equal(("placed", false), (placed.State, placed.Late));
         var withdrawn = await Shop.ReadProposalsAsync(list => list.Count > 0, "?state=no_longer_due");
         Assert.Equal(proposal.ProposalId, Assert.Single(withdrawn).ProposalId);
         Assert.Equal(
@@ -37,30 +37,25 @@ public sealed class PurchaseOrderTests : IAsyncLifetime
         Assert.Equal(0, plans.GetProperty("today").GetProperty("order").GetInt32());
 
         await Shop.PassAsync(4);
-        var some = await PostAsync($"{Orders}/{placed.OrderId}/received", new { quantity = 10 });
-        Assert.Equal((10, "partly_received", true), (some.ReceivedQuantity, some.State, some.Late));
-        Assert.Single(await Shop.ReadAsync<List<PurchaseOrder>>($"{Orders}?late=true&state=partly_received"));
+        var some = await Shop.ReceiveAsync(placed, 10);
+        Assert.Equal(("partly_received", true), (some.State, some.Late));
+        Assert.Single(await Shop.ReadAsync<List<Purchase>>($"{Orders}?late=true&state=partly_received"));
         Assert.Single(await Shop.ReadAsync<List<JsonElement>>("/v1/stock-health?late=true"));
-        await RejectAsync($"{Orders}/{placed.OrderId}/received", """{"quantity":41}""", "Only 40 were ordered");
 
-        await PostAsync($"{Orders}/{placed.OrderId}/change", new { quantity = 41 });
-        var all = await PostAsync($"{Orders}/{placed.OrderId}/received", new { quantity = 41 });
-        Assert.Equal((41, "received", false), (all.ReceivedQuantity, all.State, all.Late));
-        Assert.Empty(await Shop.ReadAsync<List<PurchaseOrder>>($"{Orders}?late=true"));
-        await RejectAsync($"{Orders}/{placed.OrderId}/cancel", "", "nothing left", HttpStatusCode.Conflict);
+        var all = await Shop.ReceiveAsync(placed, 40);
+        Assert.Equal(("received", false), (all.State, all.Late));
+        Assert.Empty(await Shop.ReadAsync<List<Purchase>>($"{Orders}?late=true"));
     }
 
     [Fact]
     public async Task An_order_is_not_overdue_until_the_end_of_its_day()
     {
         await ProposeAsync();
-        var today = new DateTimeOffset(Shop.Clock.Now.UtcDateTime.Date, TimeSpan.Zero);
-        var placed = await PostAsync(Orders, new { productId = "tea", quantity = 40, expectedAt = today });
-        Assert.False(placed.Late);
+        Assert.False((await Shop.BuyAsync("tea", 40, days: 0)).Late);
         await Shop.ReadProposalsAsync(list => list.Count > 0, "?state=no_longer_due");
 
         await Shop.PassAsync(1);
-        Assert.True(Assert.Single(await Shop.ReadAsync<List<PurchaseOrder>>(Orders)).Late);
+        Assert.True(Assert.Single(await Shop.ReadAsync<List<Purchase>>(Orders)).Late);
     }
 
     [Fact]
@@ -68,18 +63,20 @@ public sealed class PurchaseOrderTests : IAsyncLifetime
     {
         var proposal = await ProposeAsync();
         var path = $"/v1/reorder-proposals/{proposal.ProposalId}";
+        await RejectAsync($"{path}/received", """{"quantity":1}""", "accept it first", HttpStatusCode.Conflict);
         await PostAsync($"{path}/accept", new { });
         await PostAsync($"{path}/accept", new { quantity = 30 });
         await PostAsync($"{path}/received", new { quantity = 20 });
 
-        var order = Assert.Single(await Shop.ReadAsync<List<PurchaseOrder>>(Orders));
+        var order = Assert.Single(await Shop.ReadAsync<List<Purchase>>(Orders));
+        var line = Assert.Single(order.Lines);
 
         Assert.Equal(
             (proposal.ProposalId, 30, 20, "partly_received"),
-            (order.OrderId, order.Quantity, order.ReceivedQuantity, order.State));
+            (line.LineId, line.Quantity, line.ReceivedQuantity, order.State));
         await RejectAsync($"{path}/accept", """{"quantity":10}""", "At least 20");
         await RejectAsync($"{path}/received", """{"quantity":31}""", "Only 30 were ordered");
-        Assert.Equal("cancelled", (await PostAsync($"{Orders}/{order.OrderId}/cancel", new { })).State);
+        await PostAsync($"{Orders}/{order.OrderId}/cancel", new { });
         await RejectAsync($"{path}/accept", "{}", "was cancelled", HttpStatusCode.Conflict);
         await RejectAsync($"{path}/received", """{"quantity":25}""", "was cancelled", HttpStatusCode.Conflict);
 
@@ -87,50 +84,6 @@ public sealed class PurchaseOrderTests : IAsyncLifetime
         await Shop.StockAsync("tea", 4);
         var next = await Shop.ReadProposalsAsync(list => list.Any(one => one.UnderWay == 0), "?state=open");
         Assert.Equal(45, Assert.Single(next).Quantity);
-    }
-
-    [Fact]
-    public async Task A_supplier_gets_a_file_of_its_own()
-    {
-        await ProposeAsync();
-        using var supply = await Shop.Service.CreateClient("ops")
-            .PutAsJsonAsync("/v1/products/tea/supply", new { supplier = "Assam Ltd", unitCost = 250 });
-        var order = await PostAsync(Orders, new { productId = "tea", quantity = 24 });
-        await PostAsync(Orders, new { productId = "tea", quantity = 1, supplier = "Assam Ltd", unitCost = 260 });
-        await PostAsync($"{Orders}/{order.OrderId}/received", new { quantity = 24 });
-
-        var client = Shop.Service.CreateClient("read");
-        var file = await client.GetStringAsync($"{Orders}?supplier=Assam%20Ltd&state=received&format=csv");
-
-        Assert.Equal(
-            $"""
-            supplier,product,name,quantity,unitCostMinorUnits,placedAt,expectedAt,received,state,late,order
-            Assam Ltd,tea,tea,24,250,2026-11-21,2026-11-28,24,received,no,{order.OrderId}
-
-            """.ReplaceLineEndings("\r\n"),
-            file);
-        using var wrong = await client.GetAsync($"{Orders}?supplier=Asam&format=csv");
-        Assert.Equal(HttpStatusCode.BadRequest, wrong.StatusCode);
-        Assert.Contains("No supplier is called", await wrong.Content.ReadAsStringAsync(), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task An_invalid_purchase_order_is_rejected()
-    {
-        await Shop.PublishAsync(Shop.Product("tea", stock: 5));
-        await Shop.ConsumedAsync();
-
-        await RejectAsync(Orders, """{"productId":"tee","quantity":1}""", "Neither catalogue nor sales know");
-        await RejectAsync(Orders, """{"productId":"tea","quantity":0}""", "quantity must be 1");
-        await RejectAsync(Orders, """{"productId":"tea","quantity":1,"supplier":"Asam"}""", "No supplier is called");
-        await RejectAsync(Orders, """{"productId":"tea","quantity":1,"unitCost":-1}""", "At least 0");
-        await RejectAsync(Orders, """{"productId":"tea","quantity":1,"cost":1}""", "cost is not a known field");
-        await RejectAsync(
-            Orders, """{"productId":"tea","quantity":1,"expectedAt":"2020-01-01T00:00:00Z"}""", "must not be over");
-        Assert.Empty(await Shop.ReadAsync<List<PurchaseOrder>>(Orders));
-        using var unknown = await Shop.Service.CreateClient("ops")
-            .PostAsync($"{Orders}/{Guid.NewGuid()}/cancel", null);
-        Assert.Equal(HttpStatusCode.NotFound, unknown.StatusCode);
     }
 
     private async Task<Proposal> ProposeAsync()
@@ -141,11 +94,10 @@ public sealed class PurchaseOrderTests : IAsyncLifetime
         return Assert.Single(await Shop.ReadProposalsAsync(list => list.Count > 0));
     }
 
-    private async Task<PurchaseOrder> PostAsync(string path, object body)
+    private async Task PostAsync(string path, object body)
     {
         using var response = await Shop.Service.CreateClient("ops").PostAsJsonAsync(path, body);
         Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
-        return (await response.Content.ReadFromJsonAsync<PurchaseOrder>())!;
     }
 
     private async Task RejectAsync(
@@ -156,7 +108,4 @@ public sealed class PurchaseOrderTests : IAsyncLifetime
         var text = await response.Content.ReadAsStringAsync();
         Assert.True(response.StatusCode == status && text.Contains(problem, StringComparison.Ordinal), text);
     }
-
-    private sealed record PurchaseOrder(
-        Guid OrderId, string State, bool Late, int Quantity, int ReceivedQuantity);
 }

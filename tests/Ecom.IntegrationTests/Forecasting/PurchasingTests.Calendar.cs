@@ -31,10 +31,9 @@ public sealed partial class PurchasingTests
 
         var line = new { productId = jug, quantity = 1 };
         await _api.AcceptAsync(due.ProposalId);
-        await shop.PostAsync("purchase-orders", line, 201);
         await shop.PostAsync("purchasing/orders", new { supplier = "mill", lines = new[] { line } }, 201);
         var orders = await _api.GetPurchasesAsync(supplier: "mill").ToListAsync();
-        Assert.Equal(3, orders.Count(order => order.Lines[0].ExpectedOn == monday.AddDays(7)));
+        Assert.Equal(2, orders.Count(order => order.Lines[0].ExpectedOn == monday.AddDays(7)));
 
         async Task<ProductBuyingPlan> ReadProductAsync() =>
             await _api.GetBuyingPlanProductsAsync(supplier: "mill").SingleAsync();

@@ -27,16 +27,15 @@ public sealed partial class PurchasingTests(PurchasingShop shop) : IClassFixture
         var order = await _api.GetPurchasesAsync("placed", "once").SingleAsync();
         Assert.Equal(("JPY", 360_000, 190_800), (order.Currency, order.Value, order.BaseValue));
         Assert.Equal((540_000, Today.AddDays(30)), (order.Shortfall, order.ExpectedOn));
-        var lines = await _api.GetPurchaseOrdersAsync(supplier: "once").OrderBy(line => line.ProductId).ToListAsync();
-        Assert.Equal([(order.Number, 186), (order.Number, 530)], lines.Select(line => (line.Number, line.UnitCost)));
+        Assert.Equal([186, 530], order.Lines.Select(line => line.UnitCost).Order());
         await RejectAsync(Orders, sent with { Lines = [Line(cup, 1)] }, "already exists", 409);
 
         // The sequence skips a number that the shop has used.
         var number = int.Parse(order.Number[3..]);
         await _api.PlacePurchaseAsync(sent with { OrderId = null, Number = $"po-{number + 1:00000}" });
-        var single = await _api.PlacePurchaseOrderAsync(new(cup, 2));
+        var single = await _api.PlacePurchaseAsync(new() { Lines = [Line(cup, 2)] });
         Assert.Equal($"PO-{number + 2:00000}", single.Number);
-        Assert.Equal(700, (await _api.GetPurchaseAsync(single.Number!)).Value);
+        Assert.Equal(700, (await _api.GetPurchaseAsync(single.Number)).Value);
         await RejectAsync($"{Orders}/{single.Number}/change", new { order.Number }, "Another order", 409);
     }
 

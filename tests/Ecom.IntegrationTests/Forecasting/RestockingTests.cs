@@ -42,7 +42,7 @@ public sealed class RestockingTests : IAsyncLifetime
         await _planning.SetSupplyAsync("shirt-S", new ProductSupply { CoverDays = 30 });
         await AddShirtAsync("L");
         await _shop.ForecastAsync("shirt-L", forecast => forecast.Next28Days > 0);
-        await _planning.PlacePurchaseOrderAsync(new NewSupplierOrder("shirt-M", 1));
+        await _shop.BuyAsync("shirt-M", 1);
         var health = await _planning.GetStockHealthAsync().ToListAsync();
         Assert.Equal(["out_of_stock", "not_restocked", "not_restocked", "not_restocked"], health.Select(h => h.State));
         Assert.Equal([true, false, false, false], health.Select(row => row.ProposedQuantity > 0));

@@ -91,8 +91,7 @@ public sealed class ReturnTests(PurchasingShop shop) : IClassFixture<PurchasingS
     public async Task Restocked_returns_are_not_taken_for_a_delivery()
     {
         await _shop.StockAsync("scarf", 2);
-        var order = await shop.PostAsync(
-            "purchase-orders", new { productId = "scarf", quantity = 12, expectedAt = _shop.Clock.Now }, 201);
+        var order = await _shop.BuyAsync("scarf", 12, days: 0);
         _shop.Clock.Now += TimeSpan.FromMinutes(1);
         await _shop.StockAsync("scarf", 10);
         Assert.Empty((await _api.GetStockProjectionAsync("scarf")).Deliveries);
@@ -101,7 +100,7 @@ public sealed class ReturnTests(PurchasingShop shop) : IClassFixture<PurchasingS
         await AssertCountAsync("return_lines where product_id = 'scarf'", 1);
 
         Assert.Single((await _api.GetStockProjectionAsync("scarf")).Deliveries);
-        await _api.ReceivePurchaseOrderAsync((Guid)order["orderId"]!, 12);
+        await _shop.ReceiveAsync(order, 12);
         await shop.AssertStockAsync("scarf", 22);
     }
 

@@ -163,6 +163,18 @@ internal sealed class RunningForecasting : IAsyncDisposable
     public Task ReviseAsync() =>
         Service.Services.GetRequiredService<ReorderStore>().ReviseAsync(Clock.Now, CancellationToken.None);
 
+    /// <summary>Places a purchase order, which is expected in some days or else after the lead time.</summary>
+    public Task<Client.Purchase> BuyAsync(string product, int quantity, int? days = null) =>
+        new Client.PlanningClient(Service.CreateClient("ops")).PlacePurchaseAsync(new()
+        {
+            Lines = [new() { ProductId = product, Quantity = quantity }],
+            ExpectedOn = days is { } wait ? DateOnly.FromDateTime(Clock.Now.UtcDateTime).AddDays(wait) : null,
+        });
+
+    public Task<Client.Purchase> ReceiveAsync(Client.Purchase order, int total) =>
+        new Client.PlanningClient(Service.CreateClient("ops"))
+            .ReceivePurchaseAsync(order.Number, [new() { LineId = order.Lines[0].LineId, ReceivedQuantity = total }]);
+
     /// <summary>Reports the stock of a product, and revises the proposals once it is stored.</summary>
     public async Task StockAsync(string product, int stock)
     {

@@ -65,17 +65,15 @@ public sealed class SupplierTests : IAsyncLifetime
         using var sent = await PutAsync(Assam, new { name = "Assam", leadTimeDays = 5 });
         using var named = await PutAsync("/v1/products/tea/supply", new { supplier = "Assam Ltd" });
         var client = Shop.Service.CreateClient("ops");
-        using var placed = await client.PostAsJsonAsync("/v1/purchase-orders", new { productId = "tea", quantity = 9 });
-        var order = await placed.Content.ReadFromJsonAsync<JsonElement>();
-        var id = order.GetProperty("orderId").GetString()!;
-        Assert.Equal(Shop.Clock.Now.AddDays(5), order.GetProperty("expectedAt").GetDateTimeOffset());
+        var order = await Shop.BuyAsync("tea", 9);
+        Assert.Equal(DateOnly.FromDateTime(Shop.Clock.Now.UtcDateTime).AddDays(5), order.ExpectedOn);
 
         using var rejected = await client.DeleteAsync(Assam);
         Assert.Equal(HttpStatusCode.Conflict, rejected.StatusCode);
         Assert.Contains(id, await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
 
         Shop.Clock.Now = Shop.Clock.Now.AddDays(8);
-        using var received = await client.PostAsJsonAsync($"/v1/purchase-orders/{id}/received", new { quantity = 9 });
+        await Shop.ReceiveAsync(order, 9);
         var supplier = Assert.Single(await Shop.ReadAsync<List<JsonElement>>("/v1/suppliers"));
         Assert.Equal(8, supplier.GetProperty("deliveryDays").GetDouble(), 0.01);
         Assert.Equal(0, supplier.GetProperty("openOrders").GetInt32());

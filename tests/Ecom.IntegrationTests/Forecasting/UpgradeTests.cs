@@ -90,10 +90,8 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
 
         Assert.Equal(84, forecast.Next28Days, 0.5);
         Assert.Equal(("tea", 5), (proposal.ProductId, proposal.Stock));
-        var order = Assert.Single(await shop.ReadAsync<List<JsonElement>>("/v1/purchase-orders"));
-        Assert.Equal(40, order.GetProperty("quantity").GetInt32());
-        Assert.Equal("2026-11-10", order.GetProperty("expectedAt").GetString()![..10]);
         var numbered = await shop.ReadAsync<JsonElement>("/v1/purchasing/orders/PO-00001");
+        Assert.Equal("2026-11-10", numbered.GetProperty("expectedOn").GetString());
         Assert.Equal(40, numbered.GetProperty("lines")[0].GetProperty("outstanding").GetInt32());
     }
 

@@ -70,8 +70,7 @@ public sealed class WhatIfTests : IAsyncLifetime
         Assert.Equal(78, Rounded((await WhatIfAsync(new { price = 500 })).Changed, "order"));
         Assert.Equal(0, Rounded((await WhatIfAsync(new { leadTimeDays = 20 })).Changed, "order"));
 
-        using var placed = await Shop.Service.CreateClient("ops").PostAsJsonAsync(
-            "/v1/purchase-orders", new { productId = "tea", quantity = 20 });
+        await Shop.BuyAsync("tea", 20);
         Assert.Equal(0, Rounded((await WhatIfAsync(new { stock = 0 })).Changed, "order"));
     }
 
@@ -113,8 +112,7 @@ public sealed class WhatIfTests : IAsyncLifetime
         Assert.Equal((105.0, 78_000L, 22_200L, 45), (sale.Units, sale.Revenue, sale.Margin, sale.Order));
         Assert.Equal(12, sale.UnitsLost);
 
-        using var placed = await Shop.Service.CreateClient("ops").PostAsJsonAsync(
-            "/v1/purchase-orders", new { productId = "tea", quantity = 10, expectedAt = Shop.Clock.Now });
+        await Shop.BuyAsync("tea", 10, days: 0);
         (today, empty) = await WhatIfAsync(new { stock = 0 });
         Assert.Equal((6, 11), (Rounded(today, "unitsLost"), Rounded(empty, "unitsLost")));
     }

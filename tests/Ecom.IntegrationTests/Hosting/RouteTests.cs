@@ -113,7 +113,7 @@ public sealed class RouteTests
 
     [Theory]
     [InlineData("feature-store", "/v1/features/read", """{"entities":[{"entity":"LARGE","id":"a"}]}""")]
-    [InlineData("forecasting", "/v1/purchase-orders", """{"LARGE":1}""")]
+    [InlineData("forecasting", "/v1/purchasing/orders", """{"LARGE":1}""")]
     [InlineData("fraud", "/v1/rules/validate", """{"when":"LARGE"}""")]
     [InlineData("training", "/v1/runs", """{"trainer":"LARGE"}""")]
     public async Task An_error_does_not_repeat_large_input(string service, string path, string body)

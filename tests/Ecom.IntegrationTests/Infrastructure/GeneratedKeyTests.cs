@@ -82,7 +82,7 @@ public sealed class GeneratedKeyTests : IDisposable
     [InlineData("training", "GET /v1/models/fraud/versions/1/artefact", "")]
     [InlineData("training", "POST /v1/models/fraud/rollback", "scientist")]
     [InlineData("forecasting", "GET /v1/suppliers", "fraud-team importer marketer merchandiser ops planner scientist")]
-    [InlineData("forecasting", "POST /v1/purchase-orders", "planner")]
+    [InlineData("forecasting", "POST /v1/purchasing/orders", "planner")]
     [InlineData("console", "POST /v1/traces", "importer simulator storefront telemetry")]
     public async Task Each_new_key_can_do_only_its_job(string service, string route, string clients)
     {

@@ -19,8 +19,8 @@ public sealed class NotificationTopicTests(MailingShop shop) : IClassFixture<Mai
     public async Task A_planner_chooses_reorders_and_a_summary_with_the_figures_of_Today()
     {
         var (products, planner) = (await StockedProducts.CreateAsync(shop), shop.As(Roles.Planner));
-        var order = new { productId = products.Ids[0], quantity = 2 };
-        await planner.PostAsync("forecasting", "/v1/purchase-orders", order);
+        var order = new { lines = new[] { new { productId = products.Ids[0], quantity = 2 } } };
+        await planner.PostAsync("forecasting", "/v1/purchasing/orders", order);
         await Eventually.ReadAsync(
             () => planner.GetAsync("forecasting", "/v1/reorder-proposals?state=open"),
             open => open.AsArray().Any(one => (int)one!["underWay"]! == 2));

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Ecom.Api.Forecasting;
-using Ecom.Forecasting.Pricing;
 using Ecom.Forecasting.Purchasing;
 using Ecom.Forecasting.Suppliers;
 
@@ -25,7 +24,6 @@ public sealed class ClientFieldsTests
         (typeof(PurchaseRequest), typeof(Ecom.Client.PurchaseRequest)),
         (typeof(BuyingPlan), typeof(Ecom.Client.BuyingPlan)),
         (typeof(ProductBuyingPlan), typeof(Ecom.Client.ProductBuyingPlan)),
-        (typeof(PurchaseOrder), typeof(Ecom.Client.SupplierOrder)),
         (typeof(ProjectedStock), typeof(Ecom.Client.ProjectedStock)),
         (typeof(StockHealth), typeof(Ecom.Client.StockHealth)),
         (typeof(NotRestocked), typeof(Ecom.Client.NotRestocked)),
