@@ -22,17 +22,9 @@ internal sealed class ConsoleOptions
     [Range(1, 1_000_000)]
     public int MaxTraceMegabytes { get; init; } = 1_024;
 
-    /// <summary>The maximum size of an OTLP request after decompression, in bytes.</summary>
-    [Range(1_024, 64 * 1_024 * 1_024)]
-    public int MaxOtlpBytes { get; init; } = 4 * 1_024 * 1_024;
-
     /// <summary>The number of spans that may wait for the database. Further ones are dropped.</summary>
     [Range(100, 1_000_000)]
     public int QueueLength { get; init; } = 50_000;
-
-    /// <summary>The number of spans that one statement writes.</summary>
-    [Range(1, 20_000)]
-    public int BatchSize { get; init; } = 2_000;
 
     /// <summary>How long spans are collected before they are written.</summary>
     [DurationRange("00:00:00.010", "00:00:10")]

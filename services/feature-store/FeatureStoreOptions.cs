@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Features;
-using Ecom.Hosting.Settings;
 
 namespace Ecom.FeatureStore;
 

@@ -33,12 +33,6 @@ internal sealed class ForecastingOptions
     [Range(1, 100)]
     public int BacktestOrigins { get; init; } = 56;
 
-    /// <summary>
-    /// Products that have not sold for this many days are not forecast, unless they are waiting for their season.
-    /// </summary>
-    [Range(1, 3_650)]
-    public int ActiveDays { get; init; } = 180;
-
     /// <summary>How often all forecasts are recomputed if something has sold.</summary>
     [DurationRange("00:00:01", "30.00:00:00")]
     public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromHours(1);

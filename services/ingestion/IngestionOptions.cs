@@ -59,10 +59,6 @@ internal sealed partial class IngestionOptions
     [Range(1, 10_000)]
     public int MaxEventNames { get; init; } = 500;
 
-    /// <summary>The maximum number of events in one database transaction.</summary>
-    [Range(1, 100_000)]
-    public int MaxGroupEvents { get; init; } = 4_000;
-
     /// <summary>The number of requests that may wait to be written before further ones get 503.</summary>
     [Range(1, 100_000)]
     public int MaxWaitingRequests { get; init; } = 1_000;

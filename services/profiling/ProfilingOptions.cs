@@ -26,10 +26,6 @@ internal sealed class ProfilingOptions
     [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan AgingInterval { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>How often the predictions of all customers are recomputed.</summary>
-    [DurationRange("00:00:01", "30.00:00:00")]
-    public TimeSpan PredictionInterval { get; init; } = TimeSpan.FromHours(1);
-
     /// <summary>
     /// How long the queues must stay empty after a start or a backlog before time moves customers into audiences.
     /// </summary>
@@ -46,10 +42,6 @@ internal sealed class ProfilingOptions
     /// <summary>How connected tools are synced.</summary>
     [ValidateObjectMembers]
     public DestinationOptions Destinations { get; init; } = new();
-
-    /// <summary>How often association rules are mined.</summary>
-    [DurationRange("00:00:01", "30.00:00:00")]
-    public TimeSpan RuleInterval { get; init; } = TimeSpan.FromHours(1);
 
     /// <summary>The number of days of orders that rules are mined from, ending at the newest order.</summary>
     [Range(1, 3_650)]
@@ -72,12 +64,4 @@ internal sealed class ProfilingOptions
     /// <summary>The minimum confidence of a rule.</summary>
     [Range(0.0, 1.0)]
     public double MinimumConfidence { get; init; } = 0.2;
-
-    /// <summary>The maximum number of products in a rule, counting both sides.</summary>
-    [Range(2, 10)]
-    public int MaxItemSetSize { get; init; } = 10;
-
-    /// <summary>The maximum number of item sets. If there are more, the minimum support is raised.</summary>
-    [Range(1_000, 10_000_000)]
-    public int MaxItemSets { get; init; } = 200_000;
 }

@@ -73,10 +73,6 @@ internal sealed class RecommendationOptions
     [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan TogetherInterval { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>How often all lists are recomputed with the same model.</summary>
-    [DurationRange("00:01:00", "30.00:00:00")]
-    public TimeSpan RefreshInterval { get; init; } = TimeSpan.FromHours(6);
-
     /// <summary>
     /// Whether products that the customer has bought are excluded. The source <c>buy-again</c> ignores it.
     /// </summary>
@@ -96,14 +92,6 @@ internal sealed class RecommendationOptions
     /// <summary>How long a cart or order waits for a click that may arrive after it.</summary>
     [DurationRange("00:00:00", "01:00:00")]
     public TimeSpan AttributionDelay { get; init; } = TimeSpan.FromSeconds(10);
-
-    /// <summary>A response that takes longer inside the service counts as slow.</summary>
-    [DurationRange("00:00:00.001", "00:01:00")]
-    public TimeSpan SlowResponseThreshold { get; init; } = TimeSpan.FromMilliseconds(50);
-
-    /// <summary>How long after the end of an hour its click rate is measured.</summary>
-    [DurationRange("00:00:00", "1.00:00:00")]
-    public TimeSpan MeasureDelay { get; init; } = TimeSpan.FromMinutes(30);
 
     /// <summary>
     /// The number of responses in one measurement of a model's quality. Fewer are reported after a day. With 10

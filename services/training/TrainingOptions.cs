@@ -67,10 +67,6 @@ internal sealed class TrainingOptions
     [DurationRange("00:00:01", "00:10:00")]
     public TimeSpan LeaseDuration { get; init; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>How often a run is started if its replica crashes.</summary>
-    [Range(1, 100)]
-    public int Attempts { get; init; } = 3;
-
     /// <summary>How much a challenger's metric must exceed the champion's.</summary>
     [Range(0.0, 1.0)]
     public double MinimumGain { get; init; }
@@ -102,17 +98,9 @@ internal sealed class TrainingOptions
     /// <summary>Whether a failed data check stops its run.</summary>
     public bool EnforceDataChecks { get; init; } = true;
 
-    /// <summary>How long scheduled retraining waits after a data check has stopped a run.</summary>
-    [DurationRange("00:00:00", "30.00:00:00")]
-    public TimeSpan DataCheckPause { get; init; } = TimeSpan.FromHours(6);
-
     /// <summary>The time between a model's drift checks. <c>00:00:00</c> means never.</summary>
     [DurationRange("00:00:00", "30.00:00:00")]
     public TimeSpan DriftCheckInterval { get; init; } = TimeSpan.FromHours(6);
-
-    /// <summary>How far a population stability index must exceed what chance explains.</summary>
-    [Range(0.0, 100.0)]
-    public double MinDrift { get; init; } = 0.1;
 
     /// <summary>
     /// For each metric, the worst acceptable live value. Other metrics are compared with their own past.
@@ -122,14 +110,6 @@ internal sealed class TrainingOptions
     /// <summary>The relative drop from which a metric counts as degraded.</summary>
     [Range(0.0, 1.0)]
     public double QualityTolerance { get; init; } = 0.2;
-
-    /// <summary>The number of outcomes that a live measurement needs before it is evaluated.</summary>
-    [Range(1, int.MaxValue)]
-    public int MinimumOutcomes { get; init; } = 100;
-
-    /// <summary>The metrics for which a lower value is better.</summary>
-    public IReadOnlyList<string> LowerIsBetter { get; init; } =
-        ["brier", "logLoss", "ece", "top2%error", "mae", "rmse", "mape", "wape"];
 
     private static long MachineMegabytes => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 1_048_576;
 }

@@ -1,9 +1,6 @@
 namespace Ecom.Messaging;
 
-/// <summary>
-/// Marks a consumer that handles its messages in batches. It receives up to
-/// <see cref="MessagingOptions.ConcurrentBatchedMessages"/> messages concurrently.
-/// </summary>
+/// <summary>Marks a consumer that handles its messages in batches, and so receives more at once.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class BatchedAttribute : Attribute
 {

@@ -18,6 +18,16 @@ namespace Ecom.Messaging;
 /// <summary>Configures MassTransit on RabbitMQ for all services.</summary>
 public static class MessagingExtensions
 {
+    // The number of messages that are fetched ahead on each queue.
+    private const ushort Prefetch = 16;
+
+    // The number of messages that are handled concurrently by a consumer that writes in batches. Consumers of payments
+    // take four times as many.
+    private const int ConcurrentBatchedMessages = 64;
+
+    // The number of messages that are handled concurrently on each queue.
+    private const int ConcurrentMessages = 8;
+
     /// <summary>
     /// Adds every consumer in the assembly, each with its own quorum queue <c>service-message</c>. A failed message is
     /// retried in memory, then with growing delays, and is then parked in the table <c>parked_messages</c>, which
@@ -125,9 +135,9 @@ public static class MessagingExtensions
         var consumer = types.FirstOrDefault(type => GetQueueName(type, identity) == name);
         var batched = consumer?.GetCustomAttribute<BatchedAttribute>();
         var options = services.GetRequiredService<IOptions<MessagingOptions>>().Value;
-        var concurrent = options.ConcurrentBatchedMessages * batched?.ConcurrencyFactor ?? options.ConcurrentMessages;
+        var concurrent = ConcurrentBatchedMessages * batched?.ConcurrencyFactor ?? ConcurrentMessages;
         endpoint.ConcurrentMessageLimit = concurrent;
-        endpoint.PrefetchCount = batched is null ? options.Prefetch : Math.Max(concurrent, options.Prefetch);
+        endpoint.PrefetchCount = batched is null ? Prefetch : Math.Max(concurrent, Prefetch);
         endpoint.UseMessageRetry(retry =>
         {
             retry.Ignore<UnusableMessageException>();

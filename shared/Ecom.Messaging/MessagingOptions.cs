@@ -18,21 +18,6 @@ public sealed class MessagingOptions
     [Range(1, 8)]
     public int RelayWorkers { get; init; } = 2;
 
-    /// <summary>The number of messages that are handled concurrently on each queue.</summary>
-    [Range(1, 256)]
-    public int ConcurrentMessages { get; init; } = 8;
-
-    /// <summary>
-    /// The number of messages that are handled concurrently by a consumer that writes in batches. Consumers of payments
-    /// take four times as many.
-    /// </summary>
-    [Range(1, 1_000)]
-    public int ConcurrentBatchedMessages { get; init; } = 64;
-
-    /// <summary>The number of messages that are fetched ahead on each queue.</summary>
-    [Range(1, 1_000)]
-    public ushort Prefetch { get; init; } = 16;
-
     /// <summary>
     /// How long a queue may have no consumer, while the broker is reachable, before the bus is restarted.
     /// </summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
 using Ecom.Rules.Syntax;

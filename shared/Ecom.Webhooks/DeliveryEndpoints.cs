@@ -43,7 +43,7 @@ internal static class DeliveryEndpoints
         string? sort = null,
         int limit = 100)
     {
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         if (state is not null && !_states.Contains(state))
         {
             problems[nameof(state)] = [$"One of: {string.Join(", ", _states)}."];

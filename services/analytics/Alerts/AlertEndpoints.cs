@@ -21,7 +21,7 @@ internal static class AlertEndpoints
         CancellationToken cancellation,
         int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

@@ -34,7 +34,7 @@ internal static class StatsEndpoints
         [AsParameters] OffsetPaging paging,
         CancellationToken cancellation)
     {
-        if (paging.Validate(request.GetPageSize(), StatsParameters.MaxLimit) is { Count: > 0 } errors)
+        if (Paging.Validate(request.GetPageSize(), StatsParameters.MaxLimit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

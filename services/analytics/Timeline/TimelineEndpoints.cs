@@ -51,7 +51,7 @@ internal static class TimelineEndpoints
         CancellationToken cancellation,
         int limit = 20)
     {
-        if (paging.Validate(limit, Timelines.MaxSteps) is { Count: > 0 } problems)
+        if (Paging.Validate(limit, Timelines.MaxSteps) is { Count: > 0 } problems)
         {
             return ApiErrors.Invalid(problems);
         }

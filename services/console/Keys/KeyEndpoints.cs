@@ -52,7 +52,7 @@ internal static class KeyEndpoints
         string sort = "name",
         int limit = 100)
     {
-        var errors = paging.Validate(limit);
+        var errors = Paging.Validate(limit);
         if (status is not (null or KeyView.Active or KeyView.Expired or KeyView.Revoked))
         {
             errors[nameof(status)] = ["Must be active, expired or revoked."];

@@ -101,7 +101,7 @@ internal static class NotificationEndpoints
     private static async Task<Results<Ok<IReadOnlyList<Notification>>, ValidationProblem>> ListNotifications(
         NotificationStore store, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

@@ -11,7 +11,6 @@ using Ecom.Storage.Erasure;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Otlp;
 
@@ -20,6 +19,9 @@ namespace Ecom.Console.Otlp;
 /// </summary>
 internal static class OtlpEndpoints
 {
+    // The maximum size of an OTLP request after decompression, in bytes.
+    private const int MaxBytes = 4 * 1_024 * 1_024;
+
     public const string ProtobufType = "application/x-protobuf";
     public const string JsonType = "application/json";
 
@@ -61,11 +63,9 @@ internal static class OtlpEndpoints
         HttpRequest request,
         TelemetryWriter writer,
         ErasedIds ids,
-        IOptions<ConsoleOptions> options,
         CancellationToken cancellation)
     {
-        var (export, rejection) = await ReadAsync(
-            request, ExportTraceServiceRequest.Parser, options.Value.MaxOtlpBytes, cancellation);
+        var (export, rejection) = await ReadAsync(request, ExportTraceServiceRequest.Parser, cancellation);
         if (export is null)
         {
             return rejection!;
@@ -100,24 +100,23 @@ internal static class OtlpEndpoints
     }
 
     private static async Task<IResult> ReceiveLogs(
-        HttpRequest request, TelemetryWriter writer, IOptions<ConsoleOptions> options, CancellationToken cancellation)
+        HttpRequest request, TelemetryWriter writer, CancellationToken cancellation)
     {
-        var (export, rejection) = await ReadAsync(
-            request, ExportLogsServiceRequest.Parser, options.Value.MaxOtlpBytes, cancellation);
+        var (export, rejection) = await ReadAsync(request, ExportLogsServiceRequest.Parser, cancellation);
         return export is null
             ? rejection!
             : Respond(request, "rejectedLogRecords", writer.Enqueue(OtlpDecoder.Logs(export)), "Too many log records.");
     }
 
     private static async Task<IResult> ReceiveMetrics(
-        HttpRequest request, IOptions<ConsoleOptions> options, CancellationToken cancellation)
+        HttpRequest request, CancellationToken cancellation)
     {
-        var (export, rejection) = await ReadAsync(request, Empty.Parser, options.Value.MaxOtlpBytes, cancellation);
+        var (export, rejection) = await ReadAsync(request, Empty.Parser, cancellation);
         return export is null ? rejection! : Respond(request, "rejectedDataPoints", 0, "");
     }
 
     private static async Task<(T? Message, ProblemHttpResult? Problem)> ReadAsync<T>(
-        HttpRequest request, MessageParser<T> parser, int maxBytes, CancellationToken cancellation)
+        HttpRequest request, MessageParser<T> parser, CancellationToken cancellation)
         where T : class, IMessage<T>, new()
     {
         var isJson = request.HasJsonContentType();
@@ -132,9 +131,9 @@ internal static class OtlpEndpoints
             return (null, Problem(StatusCodes.Status415UnsupportedMediaType, "Send it uncompressed or as gzip."));
         }
 
-        if (request.ContentLength > maxBytes)
+        if (request.ContentLength > MaxBytes)
         {
-            return (null, TooLarge(maxBytes));
+            return (null, TooLarge());
         }
 
         try
@@ -143,13 +142,13 @@ internal static class OtlpEndpoints
                 ? new GZipStream(request.Body, CompressionMode.Decompress)
                 : request.Body;
             using var buffer = new MemoryStream();
-            if (!await CopyAsync(body, buffer, maxBytes, cancellation))
+            if (!await CopyAsync(body, buffer, cancellation))
             {
-                return (null, TooLarge(maxBytes));
+                return (null, TooLarge());
             }
 
             var bytes = buffer.GetBuffer().AsSpan(0, (int)buffer.Length);
-            var maxItems = maxBytes / OtlpItems.MinBytes;
+            var maxItems = MaxBytes / OtlpItems.MinBytes;
             var items = isJson
                 ? OtlpItems.CountJson(bytes)
                 : OtlpItems.CountProtobuf(buffer.GetBuffer(), bytes.Length, new T().Descriptor);
@@ -170,13 +169,13 @@ internal static class OtlpEndpoints
 
     // A few compressed bytes can expand to gigabytes, so the limit applies to the decompressed size.
     private static async Task<bool> CopyAsync(
-        Stream from, MemoryStream to, int maxBytes, CancellationToken cancellation)
+        Stream from, MemoryStream to, CancellationToken cancellation)
     {
         var chunk = new byte[16_384];
         int read;
         while ((read = await from.ReadAsync(chunk, cancellation)) > 0)
         {
-            if (to.Length + read > maxBytes)
+            if (to.Length + read > MaxBytes)
             {
                 return false;
             }
@@ -208,8 +207,8 @@ internal static class OtlpEndpoints
         return TypedResults.Bytes(response.ToByteArray(), ProtobufType);
     }
 
-    private static ProblemHttpResult TooLarge(int maxBytes) => Problem(
-        StatusCodes.Status413PayloadTooLarge, $"At most {maxBytes} bytes after decompression; send smaller batches.");
+    private static ProblemHttpResult TooLarge() => Problem(
+        StatusCodes.Status413PayloadTooLarge, $"At most {MaxBytes} bytes after decompression; send smaller batches.");
 
     private static ProblemHttpResult Problem(int status, string detail) =>
         ApiErrors.Create(status, detail);

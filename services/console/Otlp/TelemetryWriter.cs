@@ -14,6 +14,9 @@ internal sealed partial class TelemetryWriter(
     SpanStore store, IOptions<ConsoleOptions> options, TimeProvider clock, ILogger<TelemetryWriter> logger)
     : BackgroundService
 {
+    // The number of spans that one statement writes.
+    private const int BatchSize = 2_000;
+
     private static readonly TimeSpan _retryDelay = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan _futureTolerance = TimeSpan.FromHours(1);
 
@@ -83,7 +86,7 @@ internal sealed partial class TelemetryWriter(
     private async Task DrainAsync<T>(
         ChannelReader<T> reader, Func<List<T>, CancellationToken, Task> write, CancellationToken stopping)
     {
-        var batch = new List<T>(options.Value.BatchSize);
+        var batch = new List<T>(BatchSize);
         while (!stopping.IsCancellationRequested)
         {
             try
@@ -94,7 +97,7 @@ internal sealed partial class TelemetryWriter(
                     await Task.Delay(options.Value.FlushInterval, clock, stopping);
                 }
 
-                while (batch.Count < options.Value.BatchSize && reader.TryRead(out var item))
+                while (batch.Count < BatchSize && reader.TryRead(out var item))
                 {
                     batch.Add(item);
                 }

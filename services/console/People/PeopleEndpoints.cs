@@ -48,7 +48,7 @@ internal static class PeopleEndpoints
         string sort = "email",
         int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

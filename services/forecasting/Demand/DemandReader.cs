@@ -107,7 +107,7 @@ internal sealed class DemandReader(
             products = await AddLaunchesAsync(products, [], window, shop, cancellation);
         }
 
-        var active = GetActive(shop, window.Origin);
+        var active = new ActiveProducts(shop, window.Origin);
         return
         [
             .. from members in AssortmentForecaster.Divide(products)
@@ -196,9 +196,7 @@ internal sealed class DemandReader(
     }
 
     private SalesWindow GetWindow(DateOnly origin, DateOnly to, ShopDays shop) =>
-        new(FirstDay(origin), GetActive(shop, origin).SoldSince, origin, to, shop.UsualUnits);
-
-    private ActiveProducts GetActive(ShopDays shop, DateOnly origin) => new(shop, origin, options.Value.ActiveDays);
+        new(FirstDay(origin), new ActiveProducts(shop, origin).SoldSince, origin, to, shop.UsualUnits);
 
     private DateOnly FirstDay(DateOnly origin) => origin.AddDays(1 - options.Value.HistoryDays);
 }

@@ -1,5 +1,4 @@
 using Ecom.Forecasting.Api;
-using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;

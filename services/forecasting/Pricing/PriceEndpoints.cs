@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Reorders;

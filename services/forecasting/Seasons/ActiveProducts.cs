@@ -4,21 +4,22 @@ using Ecom.Forecasting.Histories;
 namespace Ecom.Forecasting.Seasons;
 
 /// <summary>Decides which products are forecast: those that sold recently, and those that await their season.</summary>
-internal sealed class ActiveProducts(ShopDays shop, DateOnly origin, int activeDays)
+internal sealed class ActiveProducts(ShopDays shop, DateOnly origin)
 {
+    private const int ActiveDays = 180;
     private const int MaxDormantDays = 400;
 
     private readonly int _days = origin.DayNumber - shop.FirstDay.DayNumber + 1;
 
     /// <summary>A product that has sold nothing since this day is never active.</summary>
     public DateOnly SoldSince =>
-        origin.AddDays(-Math.Max(activeDays, _days < SeasonEvidence.MinDays ? 0 : MaxDormantDays));
+        origin.AddDays(-Math.Max(ActiveDays, _days < SeasonEvidence.MinDays ? 0 : MaxDormantDays));
 
     /// <summary>Returns whether a single product, or the variants of a group together, are active.</summary>
     public bool Contains(IReadOnlyList<ProductHistory> members)
     {
         var lastSale = members.Max(one => one.Sales.Days.LastOrDefault());
-        return members[0].Launch is not null || lastSale >= origin.AddDays(-activeDays)
+        return members[0].Launch is not null || lastSale >= origin.AddDays(-ActiveDays)
             || (lastSale >= SoldSince && OffSeasons.IsDormant(AddUp(members)));
     }
 

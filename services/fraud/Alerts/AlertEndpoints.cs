@@ -63,7 +63,7 @@ internal static class AlertEndpoints
         DateTimeOffset? until = null,
         int limit = 50)
     {
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         if (state is not null && !AlertState.All.Contains(state))
         {
             problems[nameof(state)] = [$"One of: {string.Join(", ", AlertState.All)}."];
@@ -114,7 +114,7 @@ internal static class AlertEndpoints
         CancellationToken cancellation,
         int limit = 100)
     {
-        if (paging.Validate(limit) is { Count: > 0 } problems)
+        if (Paging.Validate(limit) is { Count: > 0 } problems)
         {
             return ApiErrors.Invalid(problems);
         }
@@ -135,7 +135,7 @@ internal static class AlertEndpoints
         CancellationToken cancellation,
         int limit = 100)
     {
-        if (paging.Validate(limit) is { Count: > 0 } problems)
+        if (Paging.Validate(limit) is { Count: > 0 } problems)
         {
             return ApiErrors.Invalid(problems);
         }

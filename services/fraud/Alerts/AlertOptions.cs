@@ -37,14 +37,6 @@ internal sealed class AlertOptions
     [Range(2, 1_000_000)]
     public int SurgeAlerts { get; init; } = 20;
 
-    /// <summary>The score from which an alert for a review has medium severity.</summary>
-    [Range(0.0, 1.0)]
-    public double MediumScore { get; init; } = 0.7;
-
-    /// <summary>The number of payments from which an alert is one step more severe.</summary>
-    [Range(2, 1_000_000)]
-    public int ManyOccurrences { get; init; } = 10;
-
     /// <summary>
     /// The amount at risk from which an alert is one step more severe. The default is about 1,000 euros.
     /// </summary>

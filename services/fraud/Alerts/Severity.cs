@@ -6,6 +6,12 @@ namespace Ecom.Fraud.Alerts;
 /// <summary>Computes the severity of alerts.</summary>
 internal static class Severity
 {
+    // The number of payments from which an alert is one step more severe.
+    private const int ManyOccurrences = 10;
+
+    // The score from which an alert for a review has medium severity.
+    private const double MediumScore = 0.7;
+
     /// <summary>
     /// Returns low for a review, medium for a review with a high score, and high for a block. Many payments and a large
     /// amount each add one level.
@@ -25,8 +31,8 @@ internal static class Severity
         AlertOptions options)
     {
         var largeAmount = options.LargeAmount ?? 1_000 * Currencies.MinorUnitsPerEuro(currency);
-        var steps = decision == FraudDecision.Block ? 2 : score >= options.MediumScore ? 1 : 0;
-        steps += occurrences >= options.ManyOccurrences ? 1 : 0;
+        var steps = decision == FraudDecision.Block ? 2 : score >= MediumScore ? 1 : 0;
+        steps += occurrences >= ManyOccurrences ? 1 : 0;
         steps += amountAtRisk >= largeAmount ? 1 : 0;
         return (FraudSeverity)Math.Min(steps, (int)FraudSeverity.Critical);
     }

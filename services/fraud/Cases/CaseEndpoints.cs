@@ -103,7 +103,7 @@ internal static class CaseEndpoints
         bool? overdue = null,
         int limit = 50)
     {
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         if (state is not null && !CaseState.All.Contains(state))
         {
             problems[nameof(state)] = [$"One of: {string.Join(", ", CaseState.All)}."];
@@ -172,7 +172,7 @@ internal static class CaseEndpoints
         CancellationToken cancellation,
         int limit = 100)
     {
-        if (paging.Validate(limit) is { Count: > 0 } problems)
+        if (Paging.Validate(limit) is { Count: > 0 } problems)
         {
             return ApiErrors.Invalid(problems);
         }
@@ -191,7 +191,7 @@ internal static class CaseEndpoints
         CancellationToken cancellation,
         int limit = 100)
     {
-        if (paging.Validate(limit) is { Count: > 0 } problems)
+        if (Paging.Validate(limit) is { Count: > 0 } problems)
         {
             return ApiErrors.Invalid(problems);
         }

@@ -1,6 +1,7 @@
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Payments;
+using Ecom.Fraud.Rings;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -33,7 +34,6 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
     private const int SurgeFactor = 4;
 
     private readonly AlertOptions _options = options.Value.Alerts;
-    private readonly TimeSpan _campaignWindow = options.Value.Rings.CampaignWindow;
     private readonly TimeSpan _addressWindow = options.Value.Rings.Window;
 
     public async Task<LinkedCases> FindAsync(
@@ -42,7 +42,7 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
         var at = flagged.Payment.AttemptedAt;
         var links = CaseLinks.From(flagged.Payment, flagged.Reasons, _options.Entities);
         links = links with { Identifiers = [.. links.Identifiers, .. counted] };
-        var rows = await ReadAsync(connection, links.Identifiers, at + _campaignWindow, MaxPayments, cancellation);
+        var rows = await ReadAsync(connection, links.Identifiers, at + RingOptions.CampaignWindow, MaxPayments, cancellation);
         var found = (
             from link in links.Identifiers
             from row in rows[link.Key]
@@ -80,7 +80,7 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
         {
             (false, false) => false,
             _ when link.Kind == "address" => at - row.At < _addressWindow,
-            (true, true) => at - row.At < _campaignWindow,
+            (true, true) => at - row.At < RingOptions.CampaignWindow,
             _ => (at - row.At).Duration() < _options.DedupWindow
                 && links.Reasons.Any(reason => row.ReasonCodes.Contains(reason.Value)),
         };

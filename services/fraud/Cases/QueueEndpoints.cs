@@ -74,7 +74,7 @@ internal static class QueueEndpoints
             return ApiErrors.Invalid(nameof(view), Views);
         }
 
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         filter = filter with
         {
             Severity = ListFilter.Parse<FraudSeverity>(severity, nameof(severity), problems),

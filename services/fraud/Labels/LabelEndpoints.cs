@@ -76,7 +76,7 @@ internal static class LabelEndpoints
     private static async Task<Results<Ok<Page<Label>>, ValidationProblem>> GetLabels(
         LabelStore labels, [AsParameters] PositionPaging paging, CancellationToken cancellation, int limit = 100)
     {
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         if (problems.Count > 0)
         {
             return ApiErrors.Invalid(problems);

@@ -57,7 +57,7 @@ internal static class ListEntryEndpoints
         CancellationToken cancellation,
         int limit = 100)
     {
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         if (problems.Count > 0)
         {
             return ApiErrors.Invalid(problems);

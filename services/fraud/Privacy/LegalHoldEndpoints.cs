@@ -31,7 +31,7 @@ internal static class LegalHoldEndpoints
         string? identifier = null,
         int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } problems)
+        if (Paging.Validate(limit) is { Count: > 0 } problems)
         {
             return ApiErrors.Invalid(problems);
         }

@@ -24,7 +24,7 @@ internal static class ConsistencyEndpoints
         CancellationToken cancellation,
         int limit = MaxLimit)
     {
-        if (paging.Validate(limit, MaxLimit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit, MaxLimit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

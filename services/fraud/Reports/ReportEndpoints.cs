@@ -67,7 +67,7 @@ internal static class ReportEndpoints
         string sort = "-time",
         int limit = 50)
     {
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         filter = filter with
         {
             Search = CleanText.Clean(filter.Search),
@@ -101,7 +101,7 @@ internal static class ReportEndpoints
         string sort = "-customers",
         int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } problems)
+        if (Paging.Validate(limit) is { Count: > 0 } problems)
         {
             return ApiErrors.Invalid(problems);
         }
@@ -129,7 +129,7 @@ internal static class ReportEndpoints
             Customer = CleanText.Clean(filter.Customer),
             Payments = Array.ConvertAll(filter.Payments ?? [], id => CleanText.ForLookup(id)),
         };
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         if (filter is { Order: null, Customer: null, Payments: [] })
         {
             problems["order"] = ["Give an order, a payment or a customer."];

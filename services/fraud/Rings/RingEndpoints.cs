@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Ecom.Fraud.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -32,7 +31,7 @@ internal static class RingEndpoints
         int minCustomers = MinSize,
         int limit = 100)
     {
-        var problems = paging.Validate(limit);
+        var problems = Paging.Validate(limit);
         if (minCustomers is < MinSize or > MaxSize)
         {
             problems[nameof(minCustomers)] = [$"Must be between {MinSize} and {MaxSize}."];

@@ -48,8 +48,7 @@ internal sealed class RingOptions
     /// <summary>
     /// A payment attempted within this time of a campaign's latest payment joins its open alert (event time).
     /// </summary>
-    [DurationRange("00:01:00", "30.00:00:00")]
-    public TimeSpan CampaignWindow { get; init; } = TimeSpan.FromDays(1);
+    public static TimeSpan CampaignWindow { get; } = TimeSpan.FromDays(1);
 
     /// <summary>Returns how long an entity of the given kind links customers.</summary>
     public TimeSpan GetWindow(EntityKind kind) => kind == EntityKind.Ip && AddressWindow < Window

@@ -7,7 +7,6 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Rules.Evaluation;
-using Ecom.Rules.Syntax;
 using Ecom.Shops;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;

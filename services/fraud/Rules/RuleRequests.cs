@@ -1,10 +1,8 @@
 using System.ComponentModel.DataAnnotations;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ecom.Fraud.Counters;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
-using Ecom.Rules;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Evaluation;
 using Ecom.Rules.Syntax;

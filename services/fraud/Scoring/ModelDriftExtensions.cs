@@ -5,6 +5,10 @@ namespace Ecom.Fraud.Scoring;
 /// <summary>Measures a model's drift, and judges it.</summary>
 internal static class ModelDriftExtensions
 {
+    // The population stability index of the scores, minus the value expected by chance, at which the drift alarm is
+    // raised. The model is suspended only if inputs are also missing.
+    private const double SuspendAt = 0.25;
+
     private const int MaxFeatures = 10;
 
     // An input is missing if it was nearly always present in training and is nearly always absent now.
@@ -80,7 +84,7 @@ internal static class ModelDriftExtensions
         public ModelDrift WithAlarm(ModelOptions options, bool wasRaised)
         {
             var hasEnoughPayments = drift.Payments >= options.MinDriftPayments;
-            var limit = options.SuspendAt / (wasRaised ? 2 : 1);
+            var limit = SuspendAt / (wasRaised ? 2 : 1);
             var hasShifted = hasEnoughPayments && drift.Score - drift.Chance >= limit;
             var alarm = $"The scores of the newest {drift.Payments} payments are spread differently than "
                 + FormattableString.Invariant($"in training: stability index {drift.Score:0.00}. Most changed: ")

@@ -17,13 +17,6 @@ internal sealed class ModelOptions
     public int MinDriftPayments { get; init; } = 1_000;
 
     /// <summary>
-    /// The population stability index of the scores, minus the value expected by chance, at which the drift alarm is
-    /// raised. The model is suspended only if inputs are also missing.
-    /// </summary>
-    [Range(0.01, 100.0)]
-    public double SuspendAt { get; init; } = 0.25;
-
-    /// <summary>
     /// A model is suspended when its latest training payment is older than this. Allow for labels taking weeks to
     /// arrive.
     /// </summary>
@@ -35,8 +28,4 @@ internal sealed class ModelOptions
     /// </summary>
     [DurationRange("00:00:00.100", "1.00:00:00")]
     public TimeSpan CheckInterval { get; init; } = TimeSpan.FromMinutes(1);
-
-    /// <summary>The maximum number of payments from one week that are evaluated against their labels.</summary>
-    [Range(100, 10_000_000)]
-    public int MaxEvaluatedPayments { get; init; } = 100_000;
 }

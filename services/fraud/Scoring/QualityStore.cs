@@ -19,6 +19,9 @@ namespace Ecom.Fraud.Scoring;
 /// </remarks>
 internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOptions<FraudOptions> options)
 {
+    // The maximum number of payments from one week that are evaluated against their labels.
+    private const int MaxEvaluatedPayments = 100_000;
+
     private static readonly TimeSpan _window = TimeSpan.FromDays(7);
 
     /// <summary>Measures the latest window whose labels have matured, unless it was measured already.</summary>
@@ -62,7 +65,7 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
         return [.. rows.Select(row => row.ToOutcomes())];
     }
 
-    private async Task<List<LabelledScoreRow>> ReadAsync(
+    private static async Task<List<LabelledScoreRow>> ReadAsync(
         NpgsqlConnection connection, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -82,7 +85,7 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
 
         return await connection.QueryAsync<LabelledScoreRow>(
             Sql,
-            new { from = from.UtcDateTime, to = to.UtcDateTime, limit = options.Value.Model.MaxEvaluatedPayments },
+            new { from = from.UtcDateTime, to = to.UtcDateTime, limit = MaxEvaluatedPayments },
             cancellation);
     }
 

@@ -166,7 +166,8 @@ internal sealed class AlertWriter(
     {
         if (suspicion.Campaign is not null)
         {
-            return await CampaignAlertWriter.MergeAsync(connection, suspicion, _rings.CampaignWindow, cancellation);
+            return await CampaignAlertWriter.MergeAsync(
+                connection, suspicion, RingOptions.CampaignWindow, cancellation);
         }
 
         var at = suspicion.Payment.AttemptedAt;
@@ -189,7 +190,7 @@ internal sealed class AlertWriter(
             for update
             """;
 
-        var window = AlertKey.IsSharedEntity(dedupBase) ? _rings.CampaignWindow : _options.DedupWindow;
+        var window = AlertKey.IsSharedEntity(dedupBase) ? RingOptions.CampaignWindow : _options.DedupWindow;
         return await connection.QuerySingleOrDefaultAsync<AlertRow>(
             Sql,
             new

@@ -178,7 +178,7 @@ internal static class ScreeningEndpoints
         CancellationToken cancellation,
         int limit = 100)
     {
-        if (paging.Validate(limit) is { Count: > 0 } problems)
+        if (Paging.Validate(limit) is { Count: > 0 } problems)
         {
             return ApiErrors.Invalid(problems);
         }

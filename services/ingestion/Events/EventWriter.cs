@@ -15,11 +15,13 @@ namespace Ecom.Ingestion.Events;
 /// </summary>
 internal sealed partial class EventWriter : BackgroundService
 {
+    // The maximum number of events in one database transaction.
+    private const int MaxGroupEvents = 4_000;
+
     private const int MaxAttempts = 3;
 
     private readonly EventGroupWriter _group;
     private readonly PostgresWatch _postgres;
-    private readonly int _maxEvents;
     private readonly ILogger<EventWriter> _logger;
     private readonly Channel<Submission> _waiting;
 
@@ -28,7 +30,6 @@ internal sealed partial class EventWriter : BackgroundService
     {
         _group = group;
         _postgres = postgres;
-        _maxEvents = options.Value.MaxGroupEvents;
         _logger = logger;
         _waiting = Channel.CreateBounded<Submission>(
             new BoundedChannelOptions(options.Value.MaxWaitingRequests) { SingleReader = true });
@@ -86,7 +87,7 @@ internal sealed partial class EventWriter : BackgroundService
         {
             group.Clear();
             var events = 0;
-            while (events < _maxEvents && _waiting.Reader.TryRead(out var next))
+            while (events < MaxGroupEvents && _waiting.Reader.TryRead(out var next))
             {
                 if (!next.Written.Task.IsCanceled)
                 {

@@ -104,7 +104,7 @@ internal static class ImportEndpoints
     private static async Task<Results<Ok<IReadOnlyList<ImportStatus>>, ValidationProblem>> ListImports(
         [AsParameters] OffsetPaging paging, ImportStore imports, CancellationToken cancellation, int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }
@@ -219,7 +219,7 @@ internal static class ImportEndpoints
             RejectedRowStore rejected,
             int limit = 50)
     {
-        if (paging.Validate(limit, MaxRejectedPage) is { Count: > 0 } errors)
+        if (Paging.Validate(limit, MaxRejectedPage) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

@@ -36,7 +36,7 @@ internal static class RequestEndpoints
         CancellationToken cancellation,
         int limit = 50)
     {
-        var errors = paging.Validate(limit);
+        var errors = Paging.Validate(limit);
         if (kind is not (null or PrivacyRequest.Export or PrivacyRequest.Erasure or PrivacyRequest.Reinstatement))
         {
             errors[nameof(kind)] = [$"Must be {Kinds}."];

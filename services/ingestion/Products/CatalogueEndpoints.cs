@@ -52,7 +52,7 @@ internal static class CatalogueEndpoints
         string sort = "name",
         int limit = 50)
     {
-        var errors = paging.Validate(limit);
+        var errors = Paging.Validate(limit);
         if (search?.Length > MaxSearchLength)
         {
             errors[nameof(search)] = [$"Must have at most {MaxSearchLength} characters."];

@@ -28,7 +28,7 @@ internal static class ProductLogEndpoints
         CancellationToken cancellation,
         int limit = 500)
     {
-        if (paging.Validate(limit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;

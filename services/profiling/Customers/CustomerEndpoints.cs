@@ -33,7 +33,7 @@ internal static class CustomerEndpoints
         CancellationToken cancellation,
         int limit = 50)
     {
-        if (Validate(filter, paging.Validate(limit)) is { } problem)
+        if (Validate(filter, Paging.Validate(limit)) is { } problem)
         {
             return ApiErrors.Invalid(problem);
         }

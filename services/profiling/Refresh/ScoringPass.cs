@@ -4,7 +4,6 @@ using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Profiles;
 using Ecom.Storage.Orders;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Refresh;
 
@@ -23,12 +22,14 @@ internal sealed partial class ScoringPass(
     AudienceClockStore audiences,
     ArrivingHistoryStore history,
     ChangedCustomerStore changed,
-    IOptions<ProfilingOptions> options,
     TimeProvider clock,
     ILogger<ScoringPass> logger)
 {
     private const int PageSize = 5_000;
     private const int MaxSampleSize = 20_000;
+    // How often the predictions of all customers are recomputed.
+    private static readonly TimeSpan _predictionInterval = TimeSpan.FromHours(1);
+
     private static readonly TimeSpan _step = TimeSpan.FromMilliseconds(400);
 
     // A shop may soon have enough buyers to fit a model. Many customers without an order make it wait longer.
@@ -104,8 +105,7 @@ internal sealed partial class ScoringPass(
 
     private bool IsOld(Scoring? last, DateTimeOffset now)
     {
-        var interval = last?.RepeatModel?.FitError is not null && options.Value.PredictionInterval > _retryInterval
-            ? _retryInterval : options.Value.PredictionInterval;
+        var interval = last?.RepeatModel?.FitError is not null ? _retryInterval : _predictionInterval;
         return last?.RepeatModel is null || now - last.ScoredAt >= interval;
     }
 

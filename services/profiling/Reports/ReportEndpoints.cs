@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;

@@ -19,6 +19,9 @@ internal sealed partial class RuleJob(
     ILogger<RuleJob> logger)
     : LeasedJob("rules", TimeSpan.FromSeconds(1), leases, logger)
 {
+    // How often association rules are mined.
+    private static readonly TimeSpan _ruleInterval = TimeSpan.FromHours(1);
+
     public override IReadOnlyList<string> Tables => ["rule_runs"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
@@ -62,7 +65,7 @@ internal sealed partial class RuleJob(
         return runs switch
         {
             [{ State: "queued" } queued] => queued,
-            [{ FinishedAt: { } at }] when clock.GetUtcNow() - at < options.Value.RuleInterval => null,
+            [{ FinishedAt: { } at }] when clock.GetUtcNow() - at < _ruleInterval => null,
             _ when await history.ReadStateAsync(cancellation) == ImportState.Arriving => null,
             _ => await store.RequestRunAsync(cancellation),
         };

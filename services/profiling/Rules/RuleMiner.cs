@@ -24,6 +24,12 @@ internal sealed record MinedRules
 /// <summary>Mines product and category rules from orders.</summary>
 internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
 {
+    // The maximum number of item sets. If there are more, the minimum support is raised.
+    private const int MaxItemSets = 200_000;
+
+    // The maximum number of products in a rule, counting both sides.
+    private const int MaxItemSetSize = 10;
+
     // Rules from purchase histories are added only for products with fewer basket rules than this.
     private const int EnoughRules = 10;
     private const int PairsPerCustomerRule = 5;
@@ -109,8 +115,8 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
     {
         MinimumCount = minCount,
         MinimumConfidence = options.Value.MinimumConfidence,
-        MaximumLength = options.Value.MaxItemSetSize,
-        MaximumItemSets = options.Value.MaxItemSets,
+        MaximumLength = MaxItemSetSize,
+        MaximumItemSets = MaxItemSets,
     };
 
     private int GetMinCount(int baskets) => Math.Max(

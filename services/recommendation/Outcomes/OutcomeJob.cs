@@ -18,6 +18,9 @@ internal sealed class OutcomeJob(
     ILogger<OutcomeJob> logger)
     : LeasedJob("outcomes", TimeSpan.FromSeconds(1), leases, logger)
 {
+    // How long after the end of an hour its click rate is measured.
+    private static readonly TimeSpan _measureDelay = TimeSpan.FromMinutes(30);
+
     private DateTimeOffset _measuredUntil;
 
     public override IReadOnlyList<string> Tables => ["outcome_events"];
@@ -29,7 +32,7 @@ internal sealed class OutcomeJob(
             Report(counted.Credits);
         }
 
-        var until = Hours.Floor(clock.GetUtcNow() - options.Value.MeasureDelay);
+        var until = Hours.Floor(clock.GetUtcNow() - _measureDelay);
         if (until > _measuredUntil)
         {
             await metrics.MeasureAsync(until, options.Value.MinResponsesPerMeasurement, cancellation);

@@ -25,6 +25,9 @@ internal sealed class ResponseStore(
     // The maximum that the message contract allows.
     private const int MaxPerMessage = 100;
 
+    // A response that takes longer inside the service counts as slow.
+    private static readonly TimeSpan _slowResponseThreshold = TimeSpan.FromMilliseconds(50);
+
     // The products that this process has already recorded for the day. It is cleared when the next day begins.
     private readonly HashSet<(Slice Slice, string Product)> _recorded = [];
     private DateOnly _recordedDay;
@@ -72,7 +75,7 @@ internal sealed class ResponseStore(
         return shown;
     }
 
-    private async Task CountAsync(
+    private static async Task CountAsync(
         NpgsqlConnection connection, IReadOnlyList<ServedResponse> responses, CancellationToken cancellation)
     {
         // Rows are always written in the same order to avoid deadlocks between replicas.
@@ -108,7 +111,7 @@ internal sealed class ResponseStore(
                 Empty = groups.Select(group => group.LongCount(one => one.Message.ProductIds.Count == 0)).ToArray(),
                 Degraded = groups.Select(group => group.LongCount(one => one.Degraded)).ToArray(),
                 Slow = groups.Select(group =>
-                    group.LongCount(one => one.Elapsed > options.Value.SlowResponseThreshold)).ToArray(),
+                    group.LongCount(one => one.Elapsed > _slowResponseThreshold)).ToArray(),
             },
             cancellation);
     }

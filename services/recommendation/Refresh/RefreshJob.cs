@@ -37,6 +37,9 @@ internal sealed partial class RefreshJob(
 {
     private const int BatchSize = 500;
 
+    // How often all lists are recomputed with the same model.
+    private static readonly TimeSpan _refreshInterval = TimeSpan.FromHours(6);
+
     // A rollout's build holds up the regular refresh, but should survive a restart of training.
     private static readonly TimeSpan _maxRolloutRetry = TimeSpan.FromHours(1);
 
@@ -250,7 +253,7 @@ internal sealed partial class RefreshJob(
             LogLost(current.Number);
         }
 
-        var isDue = isLost || clock.GetUtcNow() - current.SwitchedAt > options.Value.RefreshInterval;
+        var isDue = isLost || clock.GetUtcNow() - current.SwitchedAt > _refreshInterval;
         await (isDue ? generations.RequestRefreshAsync(cancellation) : rollouts.RequestListsAsync(cancellation));
         return await generations.ReadRequestedAsync(cancellation);
     }

@@ -47,7 +47,7 @@ internal static class RolloutEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<Rollout>>, ValidationProblem>> ListRollouts(
         RolloutStore store, [AsParameters] OffsetPaging paging, CancellationToken cancellation, int limit = 50) =>
-        paging.Validate(limit) is { Count: > 0 } errors
+        Paging.Validate(limit) is { Count: > 0 } errors
             ? ApiErrors.Invalid(errors)
             : TypedResults.Ok(paging.Page(await store.ListAsync(paging.Offset, limit, cancellation), limit));
 

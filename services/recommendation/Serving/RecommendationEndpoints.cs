@@ -1,6 +1,5 @@
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
-using Ecom.Hosting.OpenApi;
 using Ecom.Recommendation.Settings;
 using Microsoft.AspNetCore.Http.HttpResults;
 

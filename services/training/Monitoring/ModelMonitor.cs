@@ -4,7 +4,6 @@ using Ecom.Training.Drift;
 using Ecom.Training.Models;
 using Ecom.Training.Products;
 using Ecom.Training.Tasks;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.Training.Monitoring;
 
@@ -15,9 +14,11 @@ internal sealed class ModelMonitor(
     CatalogueSource catalogue,
     DriftStore checks,
     IHttpClientFactory clients,
-    IOptions<TrainingOptions> options,
     TimeProvider clock)
 {
+    /// <summary>How far a population stability index must exceed what chance explains.</summary>
+    public const double MinDrift = 0.1;
+
     private const int PastWeeks = 12;
 
     /// <param name="model">The model.</param>
@@ -59,7 +60,7 @@ internal sealed class ModelMonitor(
         var feed = new DriftFeed(
             clients.CreateClient(DataFeed.Orders.Service), await catalogue.ListAsync(cancellation));
         var measurement = new DriftMeasurement(
-            (from, to) => feed.ReadAsync(model, from, to, cancellation), options.Value.MinDrift);
+            (from, to) => feed.ReadAsync(model, from, to, cancellation), MinDrift);
         await AddWeeksAsync(model, measurement, now, cancellation);
         if (champion is null)
         {

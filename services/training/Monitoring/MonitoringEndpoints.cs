@@ -38,7 +38,7 @@ internal static class MonitoringEndpoints
         bool weekly = false,
         int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

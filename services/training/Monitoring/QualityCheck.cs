@@ -15,6 +15,10 @@ internal static class QualityCheck
     // One visitor's outcomes are correlated, which is assumed to double their variance.
     private const double DesignEffect = 2;
 
+    // The metrics for which a lower value is better.
+    private static readonly string[] _lowerIsBetter =
+        ["brier", "logLoss", "ece", "top2%error", "mae", "rmse", "mape", "wape"];
+
     // These count the rare outcomes, on which the precision of the other metrics depends.
     private static readonly string[] _counts = ["frauds", "buyers"];
 
@@ -33,7 +37,7 @@ internal static class QualityCheck
         var metrics = measured.Keys.Except(_counts).Order(StringComparer.Ordinal).ToArray();
         foreach (var metric in metrics)
         {
-            var isError = options.LowerIsBetter.Contains(metric, StringComparer.Ordinal);
+            var isError = _lowerIsBetter.Contains(metric, StringComparer.Ordinal);
             var (value, worse) = (measured[metric], isError ? 1 : -1);
             if (!options.QualityFloors.TryGetValue(metric, out var limit))
             {

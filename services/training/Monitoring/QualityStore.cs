@@ -22,6 +22,9 @@ internal sealed class QualityStore(
     IOptions<TrainingOptions> options,
     TimeProvider clock)
 {
+    // The number of outcomes that a live measurement needs before it is evaluated.
+    private const int MinimumOutcomes = 100;
+
     private const int PastDays = 30;
 
     /// <summary>Records a drift and retrains its model, or else all, unless the message is a duplicate.</summary>
@@ -117,7 +120,7 @@ internal sealed class QualityStore(
         // During a rollout, most visitors still get an earlier champion.
         var isServed = outcomes.Version == champion?.Version
             || (outcomes.Model == "recommendation" && outcomes.Version < champion?.Version);
-        if (!isServed || outcomes.SampleSize < options.Value.MinimumOutcomes)
+        if (!isServed || outcomes.SampleSize < MinimumOutcomes)
         {
             return [];
         }

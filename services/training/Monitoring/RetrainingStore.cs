@@ -12,6 +12,9 @@ namespace Ecom.Training.Monitoring;
 internal sealed class RetrainingStore(
     NpgsqlDataSource database, RunStore runs, IOptions<TrainingOptions> options, TimeProvider clock)
 {
+    // How long scheduled retraining waits after a data check has stopped a run.
+    private static readonly TimeSpan _dataCheckPause = TimeSpan.FromHours(6);
+
     /// <summary>Models with a champion, by name.</summary>
     public async Task<IReadOnlyList<ServedModel>> ListServedAsync(CancellationToken cancellation)
     {
@@ -128,7 +131,7 @@ internal sealed class RetrainingStore(
         // The lock needs its own statement, so that the query sees a run that was queued while it waited.
         await connection.ExecuteAsync("select from models where name = @model for update", new { model }, cancellation);
         var since = clock.GetUtcNow() - options.Value.RetrainPause;
-        var stoppedSince = clock.GetUtcNow() - options.Value.DataCheckPause;
+        var stoppedSince = clock.GetUtcNow() - _dataCheckPause;
         var busy = await connection.QuerySingleOrDefaultAsync<bool?>(
             Sql, new { model, since, stoppedSince }, cancellation);
         if (busy is not false

@@ -24,6 +24,9 @@ internal sealed partial class RunExecution(
     TimeProvider clock,
     ILogger<RunExecution> logger)
 {
+    // How often a run is started if its replica crashes.
+    private const int Attempts = 3;
+
     /// <summary>Trains in a child process while reporting progress and watching for cancellation.</summary>
     /// <param name="run">The run, claimed by this process.</param>
     /// <param name="lost">Signals that the model's lease was lost, so another replica may have started the run.</param>
@@ -63,17 +66,17 @@ internal sealed partial class RunExecution(
         }
     }
 
-    private RunEnd? CheckCanStart(RunRow run)
+    private static RunEnd? CheckCanStart(RunRow run)
     {
         if (run.CancelRequested)
         {
             return new RunEnd(RunState.Cancelled, run.Log);
         }
 
-        return run.Attempt > options.Value.Attempts
+        return run.Attempt > Attempts
             ? new RunEnd(RunState.Failed, run.Log)
             {
-                Error = $"Started {options.Value.Attempts} times, and each time the replica died. "
+                Error = $"Started {Attempts} times, and each time the replica died. "
                     + "Look for the crash in the logs of the service, then start the run again.",
             }
             : null;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Syntax;

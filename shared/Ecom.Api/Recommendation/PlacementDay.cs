@@ -32,7 +32,7 @@ public sealed record PlacementDay
     /// <summary>The number of degraded responses.</summary>
     public required long Degraded { get; init; }
 
-    /// <summary>The number of responses slower than <c>Recommendation:SlowResponseThreshold</c>.</summary>
+    /// <summary>The number of responses that took more than 50 ms inside the service.</summary>
     public required long Slow { get; init; }
 
     /// <summary>The number of recommended products that were clicked.</summary>

@@ -26,7 +26,7 @@ public class Paging
     public string? Cursor { get; init; }
 
     /// <summary>Returns the validation errors by parameter name. It is empty if the request is valid.</summary>
-    public FieldErrors Validate(int limit, int maxLimit = 500) =>
+    public static FieldErrors Validate(int limit, int maxLimit = 500) =>
         limit >= 1 && limit <= maxLimit ? [] : new() { [nameof(limit)] = [$"Must be between 1 and {maxLimit}."] };
 
     /// <summary>States the number of items on all pages.</summary>

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Globalization;
 using Ecom.Api.Messaging;
 using Ecom.Hosting.Http;

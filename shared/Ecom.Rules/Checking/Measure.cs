@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ecom.Rules.Syntax;
 
 namespace Ecom.Rules.Checking;

@@ -36,7 +36,7 @@ internal static class AuditEndpoints
             CancellationToken cancellation,
             int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }
@@ -56,7 +56,7 @@ internal static class AuditEndpoints
         CancellationToken cancellation,
         int limit = 50)
     {
-        if (paging.Validate(limit) is { Count: > 0 } errors)
+        if (Paging.Validate(limit) is { Count: > 0 } errors)
         {
             return ApiErrors.Invalid(errors);
         }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ecom.Rules;
 using Ecom.Rules.Checking;
 

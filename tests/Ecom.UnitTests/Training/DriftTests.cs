@@ -1,8 +1,8 @@
 using Ecom.Api.Training;
 using Ecom.Simulator.Fashion;
-using Ecom.Training;
 using Ecom.Training.Data;
 using Ecom.Training.Drift;
+using Ecom.Training.Monitoring;
 using static Ecom.UnitTests.Training.FashionFeed;
 
 namespace Ecom.UnitTests.Training;
@@ -11,7 +11,7 @@ namespace Ecom.UnitTests.Training;
 public sealed class DriftTests
 {
     private static readonly DateTimeOffset _cut = End.AddDays(-7);
-    private static readonly double _minDrift = new TrainingOptions().MinDrift;
+    private const double MinDrift = ModelMonitor.MinDrift;
     private static readonly DriftEvent[] _usual = ToEvents(Usual);
 
     // The rate must hold even without the minimum effect, which only lowers it.
@@ -31,8 +31,8 @@ public sealed class DriftTests
         var shifted = ToEvents(Generate(35, IncidentKind.TasteShift));
         var isRecent = shifted.ToLookup(one => one.At >= _cut);
 
-        Assert.InRange(await CountAlarmsAsync(isRecent[false], isRecent[true], 300, _minDrift, 100), 95, 100);
-        Assert.Equal(DriftResult.Drifting, (await CompareAsync(shifted, _minDrift)).Status);
+        Assert.InRange(await CountAlarmsAsync(isRecent[false], isRecent[true], 300, MinDrift, 100), 95, 100);
+        Assert.Equal(DriftResult.Drifting, (await CompareAsync(shifted, MinDrift)).Status);
     }
 
     [Theory]
@@ -48,7 +48,7 @@ public sealed class DriftTests
             Category = at < 60 ? "Shirts" : category,
         });
 
-        Assert.Contains(message, (await CompareAsync([.. events], _minDrift)).Message, StringComparison.Ordinal);
+        Assert.Contains(message, (await CompareAsync([.. events], MinDrift)).Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -57,8 +57,8 @@ public sealed class DriftTests
         var bot = Enumerable.Range(0, 50_000)
             .Select(at => _usual[0] with { At = _cut.AddSeconds(at), Visitor = "bot" });
 
-        var without = await CompareAsync(_usual, _minDrift);
-        var result = await CompareAsync([.. _usual, .. bot], _minDrift);
+        var without = await CompareAsync(_usual, MinDrift);
+        var result = await CompareAsync([.. _usual, .. bot], MinDrift);
 
         Assert.Equal((DriftResult.Stable, without.SampleSize + 1), (result.Status, result.SampleSize));
     }
@@ -70,7 +70,7 @@ public sealed class DriftTests
     {
         var recent = Enumerable.Range(0, visitors).Select(at => _usual[0] with { At = _cut, Visitor = $"v{at}" });
 
-        var result = await CompareAsync([.. _usual.Where(one => one.At < _cut), .. recent], _minDrift);
+        var result = await CompareAsync([.. _usual.Where(one => one.At < _cut), .. recent], MinDrift);
 
         Assert.Equal((status, size), (result.Status, result.SampleSize));
     }
@@ -111,7 +111,7 @@ public sealed class DriftTests
             .Select(number => End.AddMinutes(-number * 1_440 / visitorsPerDay))
             .Select(at => new DriftEvent(at, $"{at.Ticks}") { Product = getProduct(at) })
             .ToArray();
-        return new((from, to) => events.Where(one => one.At >= from && one.At < to).ToAsyncEnumerable(), _minDrift);
+        return new((from, to) => events.Where(one => one.At >= from && one.At < to).ToAsyncEnumerable(), MinDrift);
     }
 
     // Draws whole visitors, so that their events stay clustered.

@@ -34,7 +34,7 @@ internal static class DeliveryEndpoints
             CancellationToken cancellation,
             int limit = 50)
     {
-        var errors = paging.Validate(limit);
+        var errors = Paging.Validate(limit);
         if (state is not null && !States.All.Contains(state))
         {
             errors[nameof(state)] = [$"Must be one of: {string.Join(", ", States.All)}."];

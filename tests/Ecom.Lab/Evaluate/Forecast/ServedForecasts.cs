@@ -39,7 +39,7 @@ internal sealed class ServedForecasts(ShopDemand shop, int threads, Cancellation
         var origin = shop.FirstDay.AddDays(days - 1);
         var now = new DateTimeOffset(origin.AddDays(1), TimeOnly.MinValue, TimeSpan.Zero);
         var (products, shopDays) = Read(days, origin);
-        var active = new ActiveProducts(shopDays, origin, _options.ActiveDays);
+        var active = new ActiveProducts(shopDays, origin);
 
         // Without a catalogue, a product is unknown until its first order.
         var listed = products.Where(one => one is not { Sales.Days: [], Prices.Changes: [], Launch: null });
