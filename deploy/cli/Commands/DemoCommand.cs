@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator.Fashion;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Ecom.Cli.Import;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Import.Sending;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 
 namespace Ecom.Cli.Commands;
 

@@ -1,7 +1,7 @@
 using Ecom.Cli.Services;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Cli.Training;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 
 namespace Ecom.Cli.Demo;
 

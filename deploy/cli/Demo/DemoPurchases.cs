@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator.Fashion;
 
 namespace Ecom.Cli.Demo;
 

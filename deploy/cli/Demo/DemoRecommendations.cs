@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 
 namespace Ecom.Cli.Demo;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Simulator;
 using Ecom.Import.Sending;
-using Ecom.Simulator;
 
 namespace Ecom.Cli.Demo;
 

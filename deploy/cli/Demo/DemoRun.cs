@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Commands;
 using Ecom.Cli.Import;
 using Ecom.Cli.Services;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Cli.Training;
 using Ecom.Import.Sending;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 
 namespace Ecom.Cli.Demo;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator.Fashion;
 
 namespace Ecom.Cli.Demo;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Ecom.Cli.Simulator;
 using Ecom.Import.Reading;
-using Ecom.Simulator;
 
 namespace Ecom.Cli.Import;
 

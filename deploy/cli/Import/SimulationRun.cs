@@ -1,8 +1,8 @@
 using System.Diagnostics;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Import.Events;
 using Ecom.Import.Sending;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 
 namespace Ecom.Cli.Import;
 

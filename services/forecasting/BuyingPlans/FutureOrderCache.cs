@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Forecasting.Reorders;
 
 namespace Ecom.Forecasting.BuyingPlans;

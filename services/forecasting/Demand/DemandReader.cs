@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Histories;

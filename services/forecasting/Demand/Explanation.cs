@@ -48,14 +48,14 @@ internal sealed record Explanation
             }
         }
 
-        double Measure(Func<int, bool> counts) => Algorithms.Demand.RecentRate.GetPlain(
+        double Measure(Func<int, bool> counts) => Ecom.Algorithms.Demand.RecentRate.GetPlain(
             [.. sold.Select((units, day) => day >= first && counts(day) ? new Tally(units, 1) : default)]);
         bool IsEvent(int day) => shop.Events.HidesSeason(daily.First.AddDays(day), product.Prices.Category);
         var recent = Measure(_ => true);
         return new Explanation { RecentRate = recent, ClearedRate = recent }
             .Clear(ForecastCause.StockOut, Measure(day => known[day].Exposure > 0 || IsEvent(day)))
             .Clear(ForecastCause.Event, Measure(day => known[day].Exposure > 0))
-            .Clear(ForecastCause.Price, Algorithms.Demand.RecentRate.GetPlain(known));
+            .Clear(ForecastCause.Price, Ecom.Algorithms.Demand.RecentRate.GetPlain(known));
     }
 
     /// <summary>Adds the cause that leads to the daily units of at least a year.</summary>

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Variants;
 

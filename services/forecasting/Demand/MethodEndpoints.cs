@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;
@@ -23,7 +23,7 @@ internal static class MethodEndpoints
             .ProducesErrors(404)
             .WithSummary("Compares all forecasting methods on a product.")
             .WithDescription("Returns the back-test, forecast, intervals and stock levels of each method, lowest error "
-                + "(`rmse`) first, and changes nothing. `automatic` is the method that Ecom uses by default. A small lead "
+                + "(`rmse`) first, and changes nothing. `automatic` is the default method. A small lead "
                 + "in a back-test is usually due to chance. During back-tests, slow methods are fitted only once or "
                 + "once a week. The request takes about a second, or longer if it must first train the shop's "
                 + "model or its trees.")

@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Forecasting;
 using Ecom.Forecasting.Histories;
 using Ecom.Shops.Cleaning;
 

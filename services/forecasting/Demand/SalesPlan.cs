@@ -1,6 +1,6 @@
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Inventory;
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Methods;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Seasons;

@@ -1,7 +1,7 @@
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Pricing;
-using Ecom.Algorithms.Trees;
+using Ecom.Forecasting.Algorithms.Methods;
+using Ecom.Forecasting.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Trees;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Suppliers;

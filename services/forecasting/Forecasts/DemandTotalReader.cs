@@ -1,5 +1,5 @@
 using Dapper;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 using Ecom.Shops;

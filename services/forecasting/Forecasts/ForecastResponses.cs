@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 
 namespace Ecom.Forecasting.Forecasts;
 

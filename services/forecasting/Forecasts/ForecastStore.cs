@@ -1,7 +1,7 @@
 using System.Data;
 using Dapper;
-using Ecom.Algorithms.Forecasting;
 using Ecom.Contracts.Forecasts;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Sales;
 using Ecom.Messaging;

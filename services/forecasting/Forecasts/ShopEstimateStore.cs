@@ -3,7 +3,7 @@ using Ecom.Algorithms.Demand;
 using Ecom.Forecasting.Sales;
 using Ecom.Storage.Postgres;
 using Npgsql;
-using ServiceCalibration = Ecom.Algorithms.Inventory.ServiceCalibration;
+using ServiceCalibration = Ecom.Forecasting.Algorithms.Inventory.ServiceCalibration;
 
 namespace Ecom.Forecasting.Forecasts;
 

@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Seasons;
 
 namespace Ecom.Forecasting.Histories;

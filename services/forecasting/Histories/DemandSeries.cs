@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Demand;
 using Ecom.Forecasting.Sales;
 
 namespace Ecom.Forecasting.Histories;

@@ -1,5 +1,5 @@
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Sales;
 

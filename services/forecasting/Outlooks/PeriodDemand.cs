@@ -1,6 +1,6 @@
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Numerics;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Forecasts;
 
 namespace Ecom.Forecasting.Outlooks;

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Forecasting.PriceTests;

@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Methods;
+using Ecom.Forecasting.Algorithms.Pricing;
 
 namespace Ecom.Forecasting.Prices;
 

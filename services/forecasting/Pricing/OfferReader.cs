@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.PricePlans;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Reorders;

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Sales;

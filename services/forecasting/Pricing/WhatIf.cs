@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Inventory;
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Reorders;

@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Returns;
 using Ecom.Forecasting.Suppliers;

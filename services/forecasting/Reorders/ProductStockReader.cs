@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.PricePlans;
 using Ecom.Forecasting.Prices;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Forecasting.Returns;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Http;

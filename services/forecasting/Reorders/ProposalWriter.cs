@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Inventory;
 using Ecom.Contracts.Forecasts;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Forecasting.Sales;
 using Ecom.Ledger;
 using Ecom.Shops;

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Forecasting.Sales;
 using Ecom.Storage.Jobs;
 using Microsoft.Extensions.Options;

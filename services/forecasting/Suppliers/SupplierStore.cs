@@ -1,5 +1,5 @@
 using Dapper;
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Forecasting.Api;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -1,5 +1,6 @@
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Pricing;
+using Ecom.Algorithms.Demand;
+using Ecom.Forecasting.Algorithms.Methods;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Histories;
 using Ecom.Forecasting.Sales;
 

@@ -1,5 +1,5 @@
 using System.Numerics.Tensors;
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Histories;
 
 namespace Ecom.Forecasting.Variants;

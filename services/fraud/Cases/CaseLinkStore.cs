@@ -42,7 +42,8 @@ internal sealed class CaseLinkStore(IOptions<FraudOptions> options)
         var at = flagged.Payment.AttemptedAt;
         var links = CaseLinks.From(flagged.Payment, flagged.Reasons, _options.Entities);
         links = links with { Identifiers = [.. links.Identifiers, .. counted] };
-        var rows = await ReadAsync(connection, links.Identifiers, at + RingOptions.CampaignWindow, MaxPayments, cancellation);
+        var rows = await ReadAsync(
+            connection, links.Identifiers, at + RingOptions.CampaignWindow, MaxPayments, cancellation);
         var found = (
             from link in links.Identifiers
             from row in rows[link.Key]

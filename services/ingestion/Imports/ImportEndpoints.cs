@@ -160,7 +160,8 @@ internal static class ImportEndpoints
 
     private static async Task<Results<Accepted<ImportStatus>, ValidationProblem, ProblemHttpResult>> PreviewImport(
         [AsParameters] ImportRequest request, ImportOptions? options, ImportJob job) =>
-        Validate(options) is { } invalid ? ApiErrors.Invalid(invalid) : await QueueAsync(request, options, start: null, job);
+        Validate(options) is { } invalid ? ApiErrors.Invalid(invalid)
+            : await QueueAsync(request, options, start: null, job);
 
     private static Task<Results<Accepted<ImportStatus>, ValidationProblem, ProblemHttpResult>> StartImport(
         [AsParameters] ImportRequest request, ImportStart? start, ImportJob job) =>

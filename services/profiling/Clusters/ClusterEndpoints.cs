@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Clusters;
 using Ecom.Hosting.Keys;
+using Ecom.Profiling.Algorithms.Clusters;
 
 namespace Ecom.Profiling.Clusters;
 

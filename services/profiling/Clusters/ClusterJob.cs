@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Clusters;
+using Ecom.Profiling.Algorithms.Clusters;
 using Ecom.Storage.Jobs;
 using Ecom.Storage.Orders;
 

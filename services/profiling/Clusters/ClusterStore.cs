@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Algorithms.Clusters;
+using Ecom.Profiling.Algorithms.Clusters;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Association;
 using Ecom.Hosting.Jobs;
+using Ecom.Profiling.Algorithms.Association;
 using Ecom.Shops.Cleaning;
 
 namespace Ecom.Profiling.Rules;

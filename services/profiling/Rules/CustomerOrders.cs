@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Association;
+using Ecom.Profiling.Algorithms.Association;
 
 namespace Ecom.Profiling.Rules;
 

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Association;
+using Ecom.Profiling.Algorithms.Association;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Rules;

@@ -1,5 +1,3 @@
-using Ecom.Algorithms.Forecasting;
-
 namespace Ecom.Algorithms.Demand;
 
 /// <summary>

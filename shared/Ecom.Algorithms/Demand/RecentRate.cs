@@ -1,36 +1,15 @@
-using System.Numerics.Tensors;
-using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Seasons;
 using static Ecom.Algorithms.Seasons.Tallies;
 
 namespace Ecom.Algorithms.Demand;
 
 /// <summary>The mean of the recent weeks, in which the latest count most.</summary>
-public sealed class RecentRate : IForecaster
+public static class RecentRate
 {
     /// <summary>The days of the plain rule.</summary>
     internal const double PlainDays = 56;
 
     private const double HalfLifeDays = 10;
-
-    /// <summary>The method.</summary>
-    public static RecentRate Method { get; } = new();
-
-    /// <inheritdoc/>
-    public string Name => "recent-rate";
-
-    /// <inheritdoc/>
-    public double[] Forecast(ReadOnlySpan<double> history, int horizon)
-    {
-        var sum = default(Tally);
-        for (var ago = 0; ago < Math.Min(history.Length, ExponentialDecay.Days); ago += Week)
-        {
-            var week = history[Math.Max(0, history.Length - ago - Week)..^ago];
-            sum = sum.Plus(new(TensorPrimitives.Sum(week), week.Length), GetWeight(ago));
-        }
-
-        return DemandPlanner.Mean.ApplySeason(sum.Rate, history, horizon);
-    }
 
     /// <summary>Returns the units a day in the last eight weeks that have exposure. This is the plain rule.</summary>
     public static double GetPlain(Tally[] days)
@@ -47,5 +26,5 @@ public sealed class RecentRate : IForecaster
     }
 
     /// <summary>Returns the weight of a week where the latest count most.</summary>
-    internal static double GetWeight(double age) => double.Exp2(-age / HalfLifeDays);
+    public static double GetWeight(double age) => double.Exp2(-age / HalfLifeDays);
 }

@@ -1,4 +1,3 @@
-using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Seasons;
 using static Ecom.Algorithms.Seasons.Tallies;
 

@@ -1,7 +1,7 @@
 namespace Ecom.Algorithms.Numerics;
 
 /// <summary>Solves small linear systems in double precision.</summary>
-internal static class LinearSystem
+public static class LinearSystem
 {
     /// <summary>
     /// Gaussian elimination without pivoting, which is safe for positive definite matrices. Overwrites both arguments.

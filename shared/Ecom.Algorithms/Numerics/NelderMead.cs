@@ -5,7 +5,7 @@ namespace Ecom.Algorithms.Numerics;
 /// Source: Nelder and Mead, "A simplex method for function minimization", The Computer Journal 1965. It returns the
 /// best point found within a budget of evaluations, where Math.NET would throw an exception.
 /// </remarks>
-internal sealed class NelderMead
+public sealed class NelderMead
 {
     private readonly Func<double[], double> _function;
     private readonly double[][] _corners;

@@ -3,7 +3,7 @@ using MathNet.Numerics.LinearAlgebra;
 namespace Ecom.Algorithms.Numerics;
 
 /// <summary>Eigenvalues and eigenvectors of a small symmetric matrix, in double precision.</summary>
-internal static class SymmetricEigen
+public static class SymmetricEigen
 {
     /// <summary>Decomposes a matrix in O(n³).</summary>
     /// <param name="matrix">n × n values in row-major order.</param>

@@ -7,12 +7,14 @@ public readonly record struct Tally(double Units, double Exposure)
 {
     internal bool IsObserved => Exposure > 0;
 
-    internal double Rate => IsObserved ? Units / Exposure : 0;
+    /// <summary>The units per exposure, or 0 without any.</summary>
+    public double Rate => IsObserved ? Units / Exposure : 0;
 
     /// <summary>The squared standard deviations by which the units differ from as many as the exposure.</summary>
     internal double Deviation => 4 * Math.Pow(Math.Sqrt(Units + 0.25) - Math.Sqrt(Exposure + 0.25), 2);
 
-    internal Tally Plus(Tally other, double weight = 1) =>
+    /// <summary>Adds another tally with a weight.</summary>
+    public Tally Plus(Tally other, double weight = 1) =>
         new(Units + (weight * other.Units), Exposure + (weight * other.Exposure));
 
     /// <summary>Returns the log-likelihood that is gained by giving two periods separate rates.</summary>

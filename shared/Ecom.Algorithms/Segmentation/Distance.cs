@@ -1,8 +1,9 @@
 namespace Ecom.Algorithms.Segmentation;
 
 /// <summary>Distances of points with few coordinates, where a plain loop is fastest.</summary>
-internal static class Distance
+public static class Distance
 {
+    /// <summary>Returns the squared Euclidean distance.</summary>
     public static double Squared(ReadOnlySpan<double> x, ReadOnlySpan<double> y)
     {
         var sum = 0.0;

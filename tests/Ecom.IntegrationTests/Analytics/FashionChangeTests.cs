@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ecom.Api.Analytics;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.IntegrationTests.Ingestion;
-using Ecom.Simulator.Fashion;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Analytics;

@@ -1,5 +1,6 @@
 using Ecom.Analytics.Messages;
 using Ecom.Analytics.Visits;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
@@ -10,7 +11,6 @@ using Ecom.Ingestion.Events;
 using Ecom.Ingestion.Vocabulary;
 using Ecom.Messaging;
 using Ecom.Shops.Privacy;
-using Ecom.Simulator.Fashion;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Analytics;

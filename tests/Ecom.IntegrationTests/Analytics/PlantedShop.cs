@@ -1,9 +1,9 @@
 using Ecom.Analytics.Changes;
 using Ecom.Analytics.Visits;
 using Ecom.Api.Analytics;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Contracts;
-using Ecom.Simulator.Fashion;
-using FunnelStep = Ecom.Simulator.Fashion.FunnelStep;
+using FunnelStep = Ecom.Cli.Simulator.Fashion.FunnelStep;
 
 namespace Ecom.IntegrationTests.Analytics;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Ingestion;
 using Ecom.IntegrationTests.Ingestion;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 using Ecom.Testing;
 using Xunit;
 

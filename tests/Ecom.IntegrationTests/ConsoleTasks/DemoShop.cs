@@ -1,6 +1,6 @@
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 using Xunit;
 
 namespace Ecom.IntegrationTests.ConsoleTasks;

@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Ecom.Algorithms.Pricing;
 using Ecom.Client;
 using Ecom.Contracts.Orders;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 

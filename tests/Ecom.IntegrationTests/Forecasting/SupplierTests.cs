@@ -70,6 +70,7 @@ public sealed class SupplierTests : IAsyncLifetime
 
         using var rejected = await client.DeleteAsync(Assam);
         Assert.Equal(HttpStatusCode.Conflict, rejected.StatusCode);
+        var id = $"{order.Lines[0].LineId}";
         Assert.Contains(id, await rejected.Content.ReadAsStringAsync(), StringComparison.Ordinal);
 
         Shop.Clock.Now = Shop.Clock.Now.AddDays(8);

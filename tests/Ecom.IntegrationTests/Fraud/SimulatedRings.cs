@@ -1,8 +1,8 @@
 using Dapper;
 using Ecom.Api.Fraud;
+using Ecom.Cli.Simulator;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Screening;
-using Ecom.Simulator;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 

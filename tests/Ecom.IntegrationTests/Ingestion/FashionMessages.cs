@@ -1,10 +1,10 @@
 using System.Text.Json;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Contracts;
 using Ecom.Hosting.Keys;
 using Ecom.Import.Sending;
 using Ecom.Ingestion;
 using Ecom.Messaging;
-using Ecom.Simulator.Fashion;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 

@@ -1,6 +1,6 @@
 using Ecom.Cli.Import;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Import.Sending;
-using Ecom.Simulator.Fashion;
 using Ecom.Testing;
 using Xunit;
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Models;
@@ -7,7 +8,6 @@ using Ecom.IntegrationTests.Ingestion;
 using Ecom.IntegrationTests.Training;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.BuyAgain;
-using Ecom.Simulator.Fashion;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator.Fashion;
 using Xunit;
 using Xunit.Abstractions;
 

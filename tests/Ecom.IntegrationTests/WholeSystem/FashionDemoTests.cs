@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Cli.Verify;
-using Ecom.Simulator.Fashion;
 using Ecom.Testing;
 using Xunit;
 

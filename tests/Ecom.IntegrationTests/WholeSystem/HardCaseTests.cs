@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
-using Ecom.Simulator.Situations;
+using Ecom.Cli.Simulator.Situations;
 using Ecom.Testing;
 using Xunit;
 

@@ -4,7 +4,7 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 
 namespace Ecom.Lab.Bench;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Ecom.Cli.Simulator;
 using Ecom.Import.Sending;
-using Ecom.Simulator;
 
 namespace Ecom.Lab.Bench;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using Ecom.Cli.Demo;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 
 namespace Ecom.Lab.Bench;
 

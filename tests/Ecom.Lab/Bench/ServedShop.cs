@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
+using Ecom.Cli.Simulator;
 using Ecom.Cli.Training;
 using Ecom.Import.Sending;
-using Ecom.Simulator;
 
 namespace Ecom.Lab.Bench;
 

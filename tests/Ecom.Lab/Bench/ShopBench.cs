@@ -4,9 +4,9 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
+using Ecom.Cli.Simulator;
 using Ecom.Import.Events;
 using Ecom.Import.Sending;
-using Ecom.Simulator;
 
 namespace Ecom.Lab.Bench;
 

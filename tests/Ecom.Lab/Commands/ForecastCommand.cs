@@ -1,10 +1,10 @@
 using System.CommandLine;
 using Ecom.Algorithms.Numerics;
 using Ecom.Cli.Commands;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 using Spectre.Console;
 
 namespace Ecom.Lab.Commands;

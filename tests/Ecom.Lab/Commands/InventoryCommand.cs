@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Numerics;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
 

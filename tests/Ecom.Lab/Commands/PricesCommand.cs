@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Ecom.Algorithms.Numerics;
+using Ecom.Cli.Simulator;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
-using Ecom.Simulator;
 
 namespace Ecom.Lab.Commands;
 

@@ -1,12 +1,12 @@
 using System.CommandLine;
-using Ecom.Algorithms.Inventory;
 using Ecom.Algorithms.Numerics;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Forecasting;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
 using Ecom.Lab.Evaluate.Replay;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 
 namespace Ecom.Lab.Commands;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Pricing;
 
 namespace Ecom.UnitTests.Algorithms;
 

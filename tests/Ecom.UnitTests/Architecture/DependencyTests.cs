@@ -93,8 +93,8 @@ public sealed partial class DependencyTests
     // The two exceptions find and load libtorch, and compute nothing.
     private static IEnumerable<string> Impure(IEnumerable<TypeUses> types) =>
         Seen(
-            types.Where(type => type.Project is "Ecom.Algorithms" or "Ecom.Algorithms.Deep" or "Ecom.Rules"
-                or "Ecom.Ledger"
+            types.Where(type => type.Project != "Ecom.Algorithms.Trees"
+                && (type.Project is "Ecom.Rules" or "Ecom.Ledger" || type.Type.Split('.').Contains("Algorithms"))
                 && type.Type is not ("Ecom.Algorithms.Deep.TorchRuntime" or "Ecom.Algorithms.Deep.TorchDownload")),
             _impure,
             "arrays and streams in, values out: input, output and clock belong to the caller.");

@@ -34,6 +34,7 @@ public sealed class FolderTests
         ],
         ["Forecasting"] =
         [
+            "Algorithms",
             "Api", "Sheets", "Runs", "Launches", "Bundles", "Sales", "Returns", "Events", "Suppliers", "Prices",
             "Forecasts", "Histories", "Seasons", "Variants", "Demand", "Evaluation", "Refresh", "Outlooks",
             "PricePlans", "Purchasing", "Reorders", "BuyingPlans", "Pricing", "PriceTests", "Markdowns", "PlanFiles",
@@ -42,6 +43,7 @@ public sealed class FolderTests
         ["Training"] = ["Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring"],
         ["Profiling"] =
         [
+            "Algorithms",
             "Disputes", "Events", "Behaviour", "Conditions", "Replenishment", "Customers", "Clusters", "Segments",
             "Predictions", "Profiles", "Audiences", "Rules", "Destinations", "Privacy", "Refresh", "Merges", "Reports",
         ],

@@ -43,13 +43,12 @@ internal static class ReferenceTable
         ["Ecom.Webhooks"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.Client"] = [],
         ["Ecom.Import"] = [],
-        ["Ecom.Simulator"] = ["Ecom.Client"],
-        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Simulator", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import"],
+        ["Ecom.Cli"] = ["Ecom.Client", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import"],
         ["Ecom.Lab"] =
         [
-            "Ecom.Cli", "Ecom.Client", "Ecom.Simulator", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",
+            "Ecom.Cli", "Ecom.Client", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",
             "Ecom.Algorithms.Deep", "Ecom.Rules", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import", "Ecom.Forecasting",
-            "Ecom.Training", "Ecom.Api", Core,
+            "Ecom.Profiling", "Ecom.Training", "Ecom.Api", Core,
         ],
     };
 

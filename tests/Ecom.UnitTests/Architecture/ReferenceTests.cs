@@ -21,7 +21,7 @@ public sealed class ReferenceTests
     [InlineData("services/fraud/Ecom.Fraud.csproj", "services/profiling/Ecom.Profiling.csproj")]
     [InlineData("services/fraud/Ecom.Fraud.csproj", "shared/Ecom.Algorithms.Deep/Ecom.Algorithms.Deep.csproj")]
     [InlineData("services/fraud/Ecom.Fraud.csproj", "shared/Ecom.Algorithms.Trees/Ecom.Algorithms.Trees.csproj")]
-    [InlineData("services/fraud/Ecom.Fraud.csproj", "shared/Ecom.Simulator/Ecom.Simulator.csproj")]
+    [InlineData("services/fraud/Ecom.Fraud.csproj", "deploy/cli/Ecom.Cli.csproj")]
     [InlineData("shared/Ecom.Contracts/Ecom.Contracts.csproj", "shared/Ecom.Features/Ecom.Features.csproj")]
     [InlineData("shared/Ecom.Algorithms/Ecom.Algorithms.csproj", "shared/Ecom.Contracts/Ecom.Contracts.csproj")]
     [InlineData("shared/Ecom.Hosting/Ecom.Hosting.csproj", "shared/Ecom.Contracts/Ecom.Contracts.csproj")]

@@ -1,7 +1,7 @@
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Pricing;
 using Ecom.Api.Forecasting;
 using Ecom.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Evaluation;
 using Ecom.Forecasting.Histories;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using CsCheck;
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Pricing;
 using Ecom.Api.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Markdowns;
 using Ecom.Forecasting.PriceTests;
 using Ecom.Forecasting.Pricing;

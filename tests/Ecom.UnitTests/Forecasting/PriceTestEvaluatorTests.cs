@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Pricing;
 using Ecom.Api.Forecasting;
+using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.PriceTests;
 using MathNet.Numerics.Distributions;
 using Xunit.Abstractions;

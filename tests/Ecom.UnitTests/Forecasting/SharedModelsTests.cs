@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Demand;
 using Ecom.Forecasting.Demand;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Histories;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Ecom.Algorithms.Inventory;
 using Ecom.Api.Forecasting;
 using Ecom.Console.Products;
 using Ecom.Forecasting;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Forecasting.Reorders;
 
 namespace Ecom.UnitTests.Forecasting;

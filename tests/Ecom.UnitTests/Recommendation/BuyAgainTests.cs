@@ -1,6 +1,6 @@
 using Ecom.Algorithms.Repurchase;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Recommendation.Visitors;
-using Ecom.Simulator.Fashion;
 
 namespace Ecom.UnitTests.Recommendation;
 

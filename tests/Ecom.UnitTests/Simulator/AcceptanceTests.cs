@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Read = Ecom.UnitTests.Ingestion.Read;
 
 namespace Ecom.UnitTests.Simulator;

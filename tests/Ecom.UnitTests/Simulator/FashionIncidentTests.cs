@@ -1,4 +1,4 @@
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator.Fashion;
 
 namespace Ecom.UnitTests.Simulator;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 
 namespace Ecom.UnitTests.Simulator;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 
 namespace Ecom.UnitTests.Simulator;
 

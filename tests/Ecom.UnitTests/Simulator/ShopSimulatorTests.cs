@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 
 namespace Ecom.UnitTests.Simulator;
 

@@ -1,5 +1,5 @@
 using Ecom.Api.Training;
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Training.Data;
 using Ecom.Training.Drift;
 using Ecom.Training.Monitoring;

@@ -1,7 +1,7 @@
 using System.Text.Json;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Recommendation.Products;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 using Ecom.Training.Data;
 
 namespace Ecom.UnitTests.Training;

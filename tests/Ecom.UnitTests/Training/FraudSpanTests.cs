@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 using Ecom.Training.Data;
 using Ecom.Training.Models;
 using Ecom.Training.Tasks;

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Pricing;
 
 namespace Ecom.Forecasting.Prices.History;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Ecom.Algorithms.Clusters;
-using Ecom.Simulator.Fashion;
+using Ecom.Cli.Simulator.Fashion;
+using Ecom.Profiling.Algorithms.Clusters;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

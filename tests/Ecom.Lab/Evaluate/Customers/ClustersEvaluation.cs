@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Clusters;
+using Ecom.Profiling.Algorithms.Clusters;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

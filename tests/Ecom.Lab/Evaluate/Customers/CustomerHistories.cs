@@ -1,5 +1,5 @@
 using Ecom.Algorithms.Customers;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

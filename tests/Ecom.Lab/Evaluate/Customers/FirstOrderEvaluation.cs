@@ -1,6 +1,6 @@
 using Ecom.Algorithms.Classification;
 using Ecom.Algorithms.Customers;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

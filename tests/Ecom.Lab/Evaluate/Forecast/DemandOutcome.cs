@@ -1,6 +1,6 @@
 using System.Numerics.Tensors;
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Forecasts;
 
 namespace Ecom.Lab.Evaluate.Forecast;

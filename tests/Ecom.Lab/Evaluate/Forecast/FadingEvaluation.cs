@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Pricing;
+using Ecom.Forecasting.Algorithms.Pricing;
 using MathNet.Numerics.Distributions;
 
 namespace Ecom.Lab.Evaluate.Forecast;

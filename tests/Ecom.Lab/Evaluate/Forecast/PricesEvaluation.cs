@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Pricing;
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
+using Ecom.Forecasting.Algorithms.Pricing;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

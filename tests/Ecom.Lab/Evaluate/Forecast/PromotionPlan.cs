@@ -1,4 +1,4 @@
-using Ecom.Simulator;
+using Ecom.Cli.Simulator;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

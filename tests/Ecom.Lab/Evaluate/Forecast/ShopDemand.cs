@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Ecom.Api.Forecasting;
+using Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator.Fashion;
 using Ecom.Forecasting.Prices;
-using Ecom.Simulator;
-using Ecom.Simulator.Fashion;
 using Promotion = Ecom.Api.Forecasting.Promotion;
 
 namespace Ecom.Lab.Evaluate.Forecast;

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

@@ -1,6 +1,6 @@
-using Ecom.Algorithms.Inventory;
 using Ecom.Api.Forecasting;
 using Ecom.Forecasting;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Lab.Evaluate.Forecast;
 
 namespace Ecom.Lab.Evaluate.Replay;

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Lab.Evaluate.Forecast;
 
 namespace Ecom.Lab.Evaluate.Replay;

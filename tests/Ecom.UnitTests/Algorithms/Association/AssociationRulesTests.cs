@@ -1,5 +1,5 @@
 using CsCheck;
-using Ecom.Algorithms.Association;
+using Ecom.Profiling.Algorithms.Association;
 
 namespace Ecom.UnitTests.Algorithms.Association;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Ecom.Algorithms.Clusters;
 using Ecom.Lab.Evaluate.Customers;
+using Ecom.Profiling.Algorithms.Clusters;
 
 namespace Ecom.UnitTests.Algorithms.Clusters;
 

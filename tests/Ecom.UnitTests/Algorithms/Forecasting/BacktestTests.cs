@@ -1,5 +1,5 @@
 using CsCheck;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Forecasting.Algorithms.Methods;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 

@@ -1,7 +1,7 @@
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Inventory;
 using Ecom.Algorithms.Seasons;
+using Ecom.Forecasting.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Methods;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 
@@ -117,7 +117,7 @@ public sealed class DemandChangeTests
     {
         double[][] all = [.. Enumerable.Range(0, 300).Select(_ => Wander(dailyChange))];
         var known = Array.ConvertAll(all, units => ToHistory(units[..^90]));
-        var volatility = DemandVolatility.Learn(known, RecentRate.Method);
+        var volatility = DemandVolatility.Learn(known, new RecentRateMethod());
         var outlooks = Array.ConvertAll(known, product => Plan(product, volatility).Outlook);
 
         Assert.All([8, 28, 90], days =>

@@ -1,5 +1,6 @@
 using CsCheck;
-using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Demand;
+using Ecom.Forecasting.Algorithms.Methods;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 

@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Trees;
+using Ecom.Algorithms.Demand;
+using Ecom.Forecasting.Algorithms.Trees;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 

@@ -1,4 +1,5 @@
-using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Demand;
+using Ecom.Forecasting.Algorithms.Methods;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 

@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Forecasting;
 using Ecom.Algorithms.Numerics;
+using Ecom.Forecasting.Algorithms.Methods;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 

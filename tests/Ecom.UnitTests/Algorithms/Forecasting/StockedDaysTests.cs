@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Forecasting;
+using Ecom.Algorithms.Demand;
 
 namespace Ecom.UnitTests.Algorithms.Forecasting;
 

@@ -1,6 +1,6 @@
 using CsCheck;
-using Ecom.Algorithms.Forecasting;
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Lab.Evaluate.Forecast;
 using Ecom.Lab.Evaluate.Replay;
 using MathNet.Numerics.Distributions;

@@ -1,4 +1,4 @@
-using Ecom.Algorithms.Inventory;
+using Ecom.Forecasting.Algorithms.Inventory;
 using MathNet.Numerics.Distributions;
 
 namespace Ecom.UnitTests.Algorithms.Inventory;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Simulator.Situations;
+using Ecom.Cli.Simulator.Situations;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 
