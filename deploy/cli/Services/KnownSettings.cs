@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Runtime.Loader;
-using Ecom.Hosting.Settings;
 
 namespace Ecom.Cli.Services;
 

@@ -82,7 +82,7 @@ internal sealed partial class AssortmentForecaster(
 
         private Explanation Explain(ProductHistory product) => product.Series.Days is []
             ? Explanation.None
-            : Explanation.Start(product, known.GetDaily(product, shop, origin), shop);
+            : RecentSales.Explain(product, known.GetDaily(product, shop, origin), shop);
 
         private SalesPlan GetPlan(ProductHistory product, GroupForecast group) =>
             new(product, shop, known, forecaster.Options, origin, now, group.GetOutlook(product.Sales.ProductId));

@@ -47,7 +47,7 @@ internal sealed class DemandForecaster(IOptions<ForecastingOptions> options)
             usual, expected, pinned, completeDays > 0 ? product.Today : null, known.Demand?.Volatility);
         var units = plan.Usual.Times(season);
         var changes = estimate.GetChanges(demand.Daily, units.Take(Week).Average());
-        var start = Explanation.Start(product, demand.Daily, shop);
+        var start = RecentSales.Explain(product, demand.Daily, shop);
         var steps = (pinned is null ? start.AddCauses(estimate, trust, plan.Weekdays) : start)
             .Add(pinned is null ? ForecastCause.Today : ForecastCause.Method, units)
             .Add(ForecastCause.Growth, units = units.Times(growth))

@@ -1,8 +1,8 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
 using System.Text.Json.Serialization;
-using Ecom.Forecasting.Outlooks;
 using Ecom.Forecasting.Runs;
+using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -48,7 +48,7 @@ internal static class ForecastBasisEndpoints
         ForecastBasisRequest sent,
         ForecastBasisStore store,
         RestockingStore products,
-        OutlookScopeReader scopes,
+        StockStore stock,
         RunStore runs,
         ClaimsPrincipal user,
         TimeProvider clock,
@@ -66,8 +66,7 @@ internal static class ForecastBasisEndpoints
                 "productId", category is null ? RestockingStore.Unknown : "Name a product or a category, not both.");
         }
 
-        if (category is not null
-            && (category is "" || await scopes.FindIdsAsync(new(null, null, category), cancellation) is not [_, ..]))
+        if (category is not null && (category is "" || !await stock.HasCategoryAsync(category, cancellation)))
         {
             return ApiErrors.Invalid("category", "No product is in this category.");
         }

@@ -1,5 +1,4 @@
 using Ecom.Forecasting.Algorithms.Methods;
-using Ecom.Forecasting.Demand;
 
 namespace Ecom.Forecasting.Forecasts;
 
@@ -46,7 +45,7 @@ internal sealed record ProductForecast
     public ForecastExplanation? Explanation { get; init; }
 
     /// <summary>The same while the forecast is being made. It is not stored.</summary>
-    public Explanation Steps { get; init; } = Demand.Explanation.None;
+    public Explanation Steps { get; init; } = Forecasts.Explanation.None;
 
     public required IReadOnlyList<MethodBacktest> Backtests { get; init; }
 

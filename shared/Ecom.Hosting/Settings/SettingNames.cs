@@ -1,9 +1,10 @@
 using System.Collections;
 using F23.StringSimilarity;
 
-namespace Ecom.Hosting.Settings;
+namespace Ecom;
 
 /// <summary>Finds the setting that a name was probably meant to be.</summary>
+/// <remarks>The command compiles this file too, so it must not depend on any other.</remarks>
 internal static class SettingNames
 {
     /// <summary>Returns the path among the properties of an options class that is nearest to a given one.</summary>

@@ -266,6 +266,9 @@ public sealed class StockTests(DemoShop shop)
 
         await Expect(tab.Page.Locator("nav[aria-label=Planning] a"))
             .ToHaveTextAsync(["Reorder", "Purchasing", "Products", "Forecast", "Calendar", "Prices"]);
+        await tab.GoToAsync("/products?show=stock");
+        await tab.SeeAsync("Runs out");
+        await tab.CheckLayoutAsync("stock-health");
         await tab.GoToAsync("/products?show=stock&search=no%26such&sort=orderBy");
         await tab.SeeAsync("Nothing in this list matches “no&such”");
         await tab.Link("Catalogue").ClickAsync();
@@ -275,7 +278,7 @@ public sealed class StockTests(DemoShop shop)
 
         foreach (var (path, text) in new[]
         {
-            ("health", "Runs out"), ("accuracy", "With every proposal"), ("suppliers/harbour", "Top up to a target"),
+            ("accuracy", "With every proposal"), ("suppliers/harbour", "Top up to a target"),
         })
         {
             await tab.GoToAsync($"/stock/{path}");

@@ -140,7 +140,7 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(240, await UnitsAsync(shop, "new"), 1.0);
         Assert.Equal(70, await UnitsAsync(shop, "cap-S"), 1.0);
         Assert.Equal(["book", "cap-S", "new"], await ProposedAsync(shop));
-        Assert.Empty((await planner.CompareMethodsAsync("new")).Methods);
+        Assert.Equal("launch", Assert.Single((await planner.CompareMethodsAsync("new")).Methods).Method);
         var cap = (await shop.ReadAsync<JsonNode>("/v1/launches?productId=cap-S&limit=1"))[0]!;
         Assert.Equal((1, 1), ((int)cap["weight"]!, (int)cap["productsWithoutStock"]!));
         await RefuseAsync("new", new() { Replaces = "new" }, "cannot replace itself");

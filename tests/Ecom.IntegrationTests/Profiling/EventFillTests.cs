@@ -63,7 +63,7 @@ public sealed class EventFillTests(Backends backends) : EventConditionFixture(ba
         var tea = Listed("tea", 3, "Food", "Gifts") with { Group = "teas", Cost = Pounds(1) };
         _pages[""] = Page("1", false, Order("o1", "ann", Ago(900)), Acts(Act("ann", ProductAdded, Ago(90), "tea")));
         server.MapGet("/v1/log/products", () => Page("", true, tea));
-        server.MapGet("/v1/log", (string after = "") => _pages.GetValueOrDefault(after) ?? Page(after, false));
+        server.MapGet("/v1/log", (string cursor = "") => _pages.GetValueOrDefault(cursor) ?? Page(cursor, false));
         return true;
     }
 

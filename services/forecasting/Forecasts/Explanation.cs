@@ -1,9 +1,7 @@
 using System.Numerics.Tensors;
 using Ecom.Algorithms.Demand;
-using Ecom.Algorithms.Seasons;
-using Ecom.Forecasting.Histories;
 
-namespace Ecom.Forecasting.Demand;
+namespace Ecom.Forecasting.Forecasts;
 
 /// <summary>Follows a forecast from the recent sales to its result, and records what each cause adds.</summary>
 internal sealed record Explanation
@@ -35,28 +33,15 @@ internal sealed record Explanation
     /// <summary>The explanation of a product that has never sold.</summary>
     public static Explanation None { get; } = new();
 
-    /// <summary>Starts from what was sold, and takes out stock-outs, past events and past prices.</summary>
-    public static Explanation Start(ProductHistory product, DailyDemand daily, ShopDays shop)
-    {
-        var (known, sales) = (daily.GetKnown(), product.Sales);
-        var (first, sold) = (Array.FindIndex(known, day => day.Exposure > 0), new double[known.Length]);
-        foreach (var (day, units) in sales.Days.Zip(sales.Units))
-        {
-            if (day.DayNumber - daily.First.DayNumber is >= 0 and var at && at < sold.Length)
-            {
-                sold[at] += units;
-            }
-        }
+    /// <summary>Starts from the units that a product has recently sold in a day.</summary>
+    public static Explanation From(double rate) => new() { RecentRate = rate, ClearedRate = rate };
 
-        double Measure(Func<int, bool> counts) => Ecom.Algorithms.Demand.RecentRate.GetPlain(
-            [.. sold.Select((units, day) => day >= first && counts(day) ? new Tally(units, 1) : default)]);
-        bool IsEvent(int day) => shop.Events.HidesSeason(daily.First.AddDays(day), product.Prices.Category);
-        var recent = Measure(_ => true);
-        return new Explanation { RecentRate = recent, ClearedRate = recent }
-            .Clear(ForecastCause.StockOut, Measure(day => known[day].Exposure > 0 || IsEvent(day)))
-            .Clear(ForecastCause.Event, Measure(day => known[day].Exposure > 0))
-            .Clear(ForecastCause.Price, Ecom.Algorithms.Demand.RecentRate.GetPlain(known));
-    }
+    /// <summary>Adds a cause that made the recent weeks special, with the rate that is left without it.</summary>
+    public Explanation Clear(string kind, double rate) => this with
+    {
+        ClearedRate = rate,
+        Past = [.. Past, new(kind, Month * (rate - ClearedRate), Year * (rate - ClearedRate), null)],
+    };
 
     /// <summary>Adds the cause that leads to the daily units of at least a year.</summary>
     public Explanation Add(string kind, double[] units, double? trust = null)
@@ -76,7 +61,8 @@ internal sealed record Explanation
         foreach (var (kind, last) in _causes
             .Where(one => one.Last != Cause.Season || estimate.Season.Repeated is not null))
         {
-            var units = estimate.GetRates(Year, trust.UpTo(last)).Times(shares);
+            var units = estimate.GetRates(Year, trust.UpTo(last));
+            TensorPrimitives.Multiply(units, shares, units);
             explained = last switch
             {
                 Cause.Comeback when estimate.Season.SeenOnce is not null =>
@@ -108,10 +94,4 @@ internal sealed record Explanation
                where Math.Max(Math.Abs(sum.Units), Math.Abs(sum.YearUnits)) >= MinUnits
                select sum,
         ]);
-
-    private Explanation Clear(string kind, double rate) => this with
-    {
-        ClearedRate = rate,
-        Past = [.. Past, new(kind, Month * (rate - ClearedRate), Year * (rate - ClearedRate), null)],
-    };
 }
