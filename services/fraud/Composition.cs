@@ -53,9 +53,7 @@ internal static class Composition
         builder.AddRedis(hasFallback: true);
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.AddServiceClient<LogLength>("Ingestion");
-        builder.Services.AddOptions<FraudOptions>()
-            .Configure(options => DefaultRules.Prepare(options, builder.Configuration))
-            .BindSettings(FraudOptions.Section);
+        builder.Services.AddOptions<FraudOptions>().BindSettings(FraudOptions.Section);
         builder.Services.AddSingleton<IValidateOptions<FraudOptions>, FraudOptionsValidator>();
         builder.Services.ConfigureHttpJsonOptions(json =>
         {
@@ -123,7 +121,6 @@ internal static class Composition
         app.MapModels();
         app.MapBacktests();
         app.MapCounters();
-        app.MapDefaultRules();
         app.MapBuyerSearch();
         app.MapCustomerExport<CustomerExportStore, CustomerExport>(
             "Exports a customer's payments, automated decisions, disputes, alerts, cases and list entries.");
@@ -145,8 +142,7 @@ internal static class Composition
         services.AddSingleton<ListStore>();
         services.AddSingleton<ShadowStore>();
         services.AddSingleton<BacktestStore>();
-        services.AddSingleton<RuleLinter>().AddSingleton<RuleComparisonReader>();
-        services.AddSingleton<ConfiguredRules>().AddSingleton<DefaultRuleStore>();
+        services.AddSingleton<RuleLinter>();
         services.AddSingleton<CounterCache>().AddSingleton<CountedPaymentReader>();
         services.AddSingleton<CounterStore>().AddSingleton<CounterFillStore>();
         services.AddHosted<CurrentRules>();

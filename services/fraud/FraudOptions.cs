@@ -18,7 +18,7 @@ internal sealed class FraudOptions
     public const string Section = "Fraud";
 
     /// <summary>
-    /// Rules by code, each with <c>When</c>, <c>Points</c> and <c>Group</c> or <c>Weight</c>, <c>Action</c>,
+    /// Rules by code, each with <c>When</c>, <c>Points</c> or <c>Weight</c>, <c>Group</c>, <c>Action</c>,
     /// <c>Text</c> and <c>Enabled</c>. For example, <c>Fraud:Rules:order_at_night:Enabled=false</c> turns a rule off.
     /// Once your team has changed a rule, this setting only drafts versions of it. The default is the built-in set.
     /// </summary>

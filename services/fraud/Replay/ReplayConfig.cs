@@ -31,10 +31,9 @@ internal sealed record ReplayConfig
             ReviewAt = options.ReviewAt,
             BlockAt = options.BlockAt,
             Currency = currency,
-            Evidence = DefaultRules.Evidence,
             Rules =
             [
-                .. DefaultRules.ForCurrency(currency, options.Rules).Where(rule => rule.Value.Enabled).Select(rule =>
+                .. options.Rules.Where(rule => rule.Value.Enabled).Select(rule =>
                     new NamedRule { Code = rule.Key, Version = 1, Rule = rule.Value.ToDefinition() }),
             ],
         }),

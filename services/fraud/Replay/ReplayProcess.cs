@@ -29,7 +29,6 @@ internal static class ReplayProcess
     public static async Task<int> RunAsync(string? modelFile)
     {
         var (options, settings) = (new FraudOptions(), new ConfigurationBuilder().AddEnvironmentVariables().Build());
-        DefaultRules.Prepare(options, settings);
         settings.GetSettings<FraudOptions>(FraudOptions.Section).Bind(options);
         if (new FraudOptionsValidator().Validate(null, options) is { Failed: true } invalid)
         {

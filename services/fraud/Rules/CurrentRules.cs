@@ -16,7 +16,6 @@ namespace Ecom.Fraud.Rules;
 internal sealed partial class CurrentRules(
     ChangeLogStore changes,
     RuleStore rules,
-    DefaultRuleStore defaults,
     CounterCache counters,
     RuleSetStore sets,
     ListStore lists,
@@ -36,6 +35,7 @@ internal sealed partial class CurrentRules(
     /// <summary>Applies the configured rules and loads the snapshot before the first payment is assessed.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
+        await rules.ApplyConfigurationAsync(options.Value.Rules, cancellationToken);
         await RefreshAsync(cancellationToken);
         await base.StartAsync(cancellationToken);
     }
@@ -43,11 +43,6 @@ internal sealed partial class CurrentRules(
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var currency = shop.BaseCurrency;
-        if (_snapshot?.Active.Currency != currency)
-        {
-            await defaults.ApplyConfigurationAsync(cancellation);
-        }
-
         var newest = await changes.ReadNewestAsync(cancellation);
         if (newest == _snapshot?.Change && _snapshot.Active.Currency == currency)
         {
@@ -64,7 +59,6 @@ internal sealed partial class CurrentRules(
             ReviewAt = options.Value.ReviewAt,
             BlockAt = options.Value.BlockAt,
             Currency = currency,
-            Evidence = DefaultRules.Evidence,
             Rules = [.. live["active"], .. known.Where(list => list.Action is not null).Select(NamedRule.FromList)],
         });
         if (active.Version != _snapshot?.Active.Version)

@@ -68,7 +68,7 @@ internal static class RiskCombiner
             reasons = reasons.Prepend(skipped);
         }
 
-        var modelScore = Math.Max(byModel?.Score ?? 0, modelStops && !policy.IsLegacy ? rules.ReviewAt : 0);
+        var modelScore = Math.Max(byModel?.Score ?? 0, modelStops ? rules.ReviewAt : 0);
         return new RiskResult(decision, Math.Max(byRules.Score, modelScore), [.. reasons])
         {
             IsCleared = isCleared,
@@ -101,8 +101,8 @@ internal static class RiskCombiner
             _ when facts.ClearedReasons.Contains(ModelReasons.Prefix) => null,
 
             // A model learns that frauds come back with the same address, and cannot tell its owner from the thief.
-            _ when facts.IsOwnerOfMisusedMailbox && !policy.IsLegacy => null,
-            { Decision: FraudDecision.Allow } when isAuthenticated && !policy.IsLegacy => null,
+            _ when facts.IsOwnerOfMisusedMailbox => null,
+            { Decision: FraudDecision.Allow } when isAuthenticated => null,
             { Decision: FraudDecision.Block } opinion when facts.HasWeakCard =>
                 opinion with { Decision = FraudDecision.Review },
             var opinion => opinion,

@@ -31,10 +31,9 @@ internal static class RuleDefinitionExtensions
                 problems["points"] = [.. errors.Select(error => error.ToString())];
             }
 
-            if (rule.Group is not null && (rule.Points is null || !RuleCode.IsValid(rule.Group)))
+            if (rule.Group is not null && !RuleCode.IsValid(rule.Group))
             {
-                problems["group"] =
-                    [rule.Points is null ? "Only a rule with points can have a group." : RuleCode.Requirement];
+                problems["group"] = [RuleCode.Requirement];
             }
 
             if (rule.Points is not null && rule.Weight != 0)

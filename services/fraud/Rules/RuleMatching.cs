@@ -100,7 +100,7 @@ internal static partial class RuleMatching
 
     private static IEnumerable<Diagnostic> CheckList(
         FeatureReference feature, string list, SourceSpan span, IReadOnlyDictionary<string, string> lists) =>
-        !lists.TryGetValue(list, out var entity) && !GradedRules.Lists.TryGetValue(list, out entity)
+        !lists.TryGetValue(list, out var entity) && !DefaultRules.Lists.TryGetValue(list, out entity)
             ? [NoList(list, span)]
         : GetValueKind(entity) == GetValueKind(feature.Name) ? []
         : [Diagnostic.At(span, Code, $"The list {list} holds values of the kind {entity}, not {feature.Name}.")];

@@ -119,7 +119,7 @@ internal sealed record DraftRequest
     /// </summary>
     public string? Points { get; init; }
 
-    /// <summary>The group of a rule with points. Within a group, only the strongest matching rule counts.</summary>
+    /// <summary>The rule's group. Within a group, only the strongest matching rule counts.</summary>
     public string? Group { get; init; }
 
     /// <summary>An additional action when the rule matches. By default there is none and the score decides.</summary>

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Ecom.Contracts.Fraud;
 using Ecom.Fraud.Decisions;
 
@@ -50,7 +49,7 @@ internal sealed class RuleSet
     public bool IsGraded { get; }
 
     /// <summary>A hash that changes with any rule, threshold or feature.</summary>
-    public string Version { get; }
+    public string Version { get; private init; }
 
     /// <summary>The serialized content, from which <see cref="FromJson"/> recreates the rule set.</summary>
     public string Json { get; }
@@ -73,10 +72,12 @@ internal sealed class RuleSet
         .SelectMany(rule => rule.Features);
 
     /// <summary>Restores a stored rule set. Returns null if it uses features that no longer exist.</summary>
-    public static RuleSet? FromJson(string json)
+    public static RuleSet? FromJson(string json, string version)
     {
         var content = JsonSerializer.Deserialize<RuleSetContent>(json)!;
-        return content.Rules.All(rule => rule.Rule.Validate(out _).Count == 0) ? new RuleSet(content) : null;
+        return content.Rules.All(rule => rule.Rule.Validate(out _).Count == 0)
+            ? new RuleSet(content) { Version = version }
+            : null;
     }
 
     /// <summary>Returns a copy with the rule added, replacing any rule with the same code.</summary>
@@ -126,9 +127,7 @@ internal sealed class RuleSet
 
         var offset = LogOdds.From(threshold);
         var score = 1 - (innocence * (points > 0 ? 1 - LogOdds.ToProbability(Prior + points - offset) : 1));
-        var byScore = score >= BlockAt && _content.Evidence is null && points <= 0 ? FraudDecision.Block
-            : score >= ReviewAt ? FraudDecision.Review
-            : FraudDecision.Allow;
+        var byScore = score >= ReviewAt ? FraudDecision.Review : FraudDecision.Allow;
         var decision = Decide(action, byScore);
         return new RuleEvaluation
         {
@@ -181,17 +180,11 @@ internal sealed class RuleSet
         return cleared.Contains(rule.Named.Code) || isModelCleared || isGroupCleared;
     }
 
-    private string GetEvidenceGroup(NamedRule rule) => rule.Rule switch
-    {
-        { Group: { } group } => $"group:{group}",
-        { Points: null } => _content.Evidence?.GetValueOrDefault(rule.Code) ?? rule.Code,
-        _ => rule.Code,
-    };
+    private static string GetEvidenceGroup(NamedRule rule) =>
+        rule.Rule.Group is { } group ? $"group:{group}" : rule.Code;
 
     private RuleAction GetAction(RuleDefinition rule) =>
-        rule.Action < RuleAction.Block && rule.Weight >= BlockAt && _content.Evidence is not null
-            ? RuleAction.Block
-            : rule.Action;
+        rule.Action < RuleAction.Block && rule.Weight >= BlockAt ? RuleAction.Block : rule.Action;
 
     private static FraudDecision Decide(RuleAction action, FraudDecision byScore) => action switch
     {
@@ -214,17 +207,6 @@ internal sealed record RuleSetContent
 
     public required IReadOnlyList<NamedRule> Rules { get; init; }
 
-    /// <summary>
-    /// The shop's base currency, used for amounts in reasons. Null in rule sets from earlier releases.
-    /// </summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    /// <summary>The shop's base currency, used for amounts in reasons.</summary>
     public string? Currency { get; init; }
-
-    /// <summary>The evidence group of each rule, by code. A rule that is not listed forms its own group.</summary>
-    /// <remarks>
-    /// Null in rule sets from releases in which every rule counted and the score alone could block. These keep their
-    /// original behaviour.
-    /// </remarks>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyDictionary<string, string>? Evidence { get; init; }
 }

@@ -24,10 +24,7 @@ internal sealed class RuleSetStore(NpgsqlDataSource database, TimeProvider clock
         _cache[rules.Version] = rules;
     }
 
-    /// <summary>
-    /// Returns a rule set by version. Null if it predates the storing of rule sets or uses features that no longer
-    /// exist.
-    /// </summary>
+    /// <summary>Returns a rule set, or null if it is not stored or uses features that no longer exist.</summary>
     public async Task<RuleSet?> FindAsync(string version, CancellationToken cancellation)
     {
         if (_cache.TryGetValue(version, out var known))
@@ -37,9 +34,6 @@ internal sealed class RuleSetStore(NpgsqlDataSource database, TimeProvider clock
 
         var content = await database.ExecuteScalarAsync<string?>(
             "select content from rule_sets where version = @version", new { version }, cancellation);
-
-        // A rule set from an older release may still load, but if its version differs it is no longer the same set.
-        var found = content is null ? null : RuleSet.FromJson(content);
-        return _cache[version] = found?.Version == version ? found : null;
+        return _cache[version] = content is null ? null : RuleSet.FromJson(content, version);
     }
 }

@@ -31,7 +31,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
     {
         const string Sql = $"""
             select {Columns} from rules
-            where state <> 'retired' or (author <> 'configuration' or activated_at is not null) and not exists (
+            where state <> 'retired' or not exists (
                 select from rules other
                 where other.code = rules.code and (other.state <> 'retired' or other.version > rules.version))
             order by code, version
@@ -69,6 +69,24 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
                 return draft;
             },
             cancellation);
+
+    /// <summary>Gives each rule that differs from its latest configured version a new version.</summary>
+    public Task ApplyConfigurationAsync(
+        IReadOnlyDictionary<string, RuleOptions> configured, CancellationToken cancellation) => changes.RunAsync(
+        async (connection, now) =>
+        {
+            var stored = (await ReadAllAsync(connection, cancellation)).ToLookup(rule => rule.Code);
+            var changed = configured
+                .SelectMany(rule => RuleLifecycle.ApplyConfiguration(rule.Key, rule.Value, [.. stored[rule.Key]], now))
+                .ToList();
+            foreach (var rule in changed)
+            {
+                await WriteAsync(connection, rule, (rule.State, RuleLifecycle.Configuration, now), cancellation);
+            }
+
+            return changed;
+        },
+        cancellation);
 
     /// <summary>Applies a state transition to the versions of a rule.</summary>
     /// <param name="code">The rule code.</param>

@@ -31,24 +31,15 @@ internal static class CostPolicyExtensions
         /// <param name="score">The probability of fraud, from 0 to 1.</param>
         /// <param name="amount">The non-negative payment amount.</param>
         /// <param name="isAuthenticated">Whether the payment passed 3-D Secure, and so is at most held.</param>
-        public FraudDecision Decide(double score, long amount, bool isAuthenticated = false)
-        {
-            if (policy.IsLegacy)
-            {
-                return policy.ReviewGain(score, amount) > policy.ReviewPrice ? FraudDecision.Review
-                    : policy.BlockCost(score, amount) < policy.AllowCost(score, amount) ? FraudDecision.Block
-                    : FraudDecision.Allow;
-            }
-
-            return !isAuthenticated && score > policy.BlockThreshold(amount) ? FraudDecision.Block
-                : score > policy.PricedThreshold(amount, isAuthenticated) ? FraudDecision.Review
-                : FraudDecision.Allow;
-        }
+        public FraudDecision Decide(double score, long amount, bool isAuthenticated = false) =>
+            !isAuthenticated && score > policy.BlockThreshold(amount) ? FraudDecision.Block
+            : score > policy.PricedThreshold(amount, isAuthenticated) ? FraudDecision.Review
+            : FraudDecision.Allow;
 
         /// <summary>Returns what the shop loses if it takes a fraudulent payment.</summary>
         public double Loss(long amount, bool isAuthenticated = false) =>
             ((policy.LossShare * amount) + policy.DisputeFee)
-            * (isAuthenticated ? policy.AuthenticatedLossShare ?? 1 : 1);
+            * (isAuthenticated ? policy.AuthenticatedLossShare : 1);
 
         /// <summary>Returns the probability from which a review costs less than allowing the payment.</summary>
         public double ReviewThreshold(long amount, bool isAuthenticated, double price = 0) => BreakEven(

@@ -9,7 +9,7 @@ internal static class ReviewBudget
 
     /// <summary>Returns a reason for an allowed payment if it would have been held with a larger budget.</summary>
     public static FraudReason? ExplainSkipped(double score, CostPolicy policy, long amount, bool isAuthenticated) =>
-        policy.IsLegacy || policy.ReviewPrice == 0 || score <= policy.ReviewThreshold(amount, isAuthenticated)
+        policy.ReviewPrice == 0 || score <= policy.ReviewThreshold(amount, isAuthenticated)
             ? null
             : new FraudReason
             {

@@ -60,7 +60,7 @@ internal sealed class ServedModel(int version, FraudModel model, string currency
     private FraudDecision Decide(double score, CostPolicy policy, long amount, bool isAuthenticated)
     {
         var isProven = model.TrainedOn.Frauds >= policy.MinFraudsToBlock;
-        if (isAuthenticated && !policy.IsLegacy && !(isProven && _knowsAuthentication))
+        if (isAuthenticated && !(isProven && _knowsAuthentication))
         {
             return FraudDecision.Allow;
         }

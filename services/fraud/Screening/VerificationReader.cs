@@ -61,16 +61,8 @@ internal sealed class VerificationReader(
     // Uses only the stored vector: first the model of that time scores it, then the rules of that time are evaluated.
     private async Task<bool?> IsSameAsync(Decision decision, CancellationToken cancellation)
     {
-        if (await sets.FindAsync(decision.DecidedBy, cancellation) is not { } rules)
-        {
-            return null;
-        }
-
-        // Earlier releases recorded no policy without a model, because their rules did not depend on it.
-        var policy = decision.Policy is null
-            ? models.Snapshot.Policy
-            : await policies.FindAsync(decision.Policy, cancellation);
-        if (policy is null)
+        if (await sets.FindAsync(decision.DecidedBy, cancellation) is not { } rules
+            || await policies.FindAsync(decision.Policy ?? "", cancellation) is not { } policy)
         {
             return null;
         }
@@ -157,8 +149,8 @@ internal sealed record VerifiedDecision
     public required int? ModelVersion { get; init; }
 
     /// <summary>
-    /// Whether the model, policy and rules of that time give the same result again. Null if an earlier release did not
-    /// store them or counted the model only in part, or if the features were completed later.
+    /// Whether the model, policy and rules of that time give the same result again. Null if they are not stored, if
+    /// the model counted only in part, or if the features were completed later.
     /// </summary>
     public required bool? Same { get; init; }
 }

@@ -200,10 +200,7 @@ public sealed record CostPolicy
     /// <summary>The share of frauds, from 0 to 1, that a manual review detects.</summary>
     public required double ReviewCatches { get; init; }
 
-    /// <summary>
-    /// The cost of delaying a genuine payment, as a share of the cost of blocking it. It is absent from policies of
-    /// earlier releases, so their versions do not change.
-    /// </summary>
+    /// <summary>The cost of delaying a genuine payment, as a share of the cost of blocking it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public double DelayShare { get; init; }
 
@@ -213,11 +210,8 @@ public sealed record CostPolicy
     /// </summary>
     public required double ReviewPrice { get; init; }
 
-    /// <summary>
-    /// The share of a fraud's cost that stays with the shop after 3-D Secure. Null in policies of earlier releases.
-    /// </summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public double? AuthenticatedLossShare { get; init; }
+    /// <summary>The share of a fraud's cost that stays with the shop after 3-D Secure.</summary>
+    public double AuthenticatedLossShare { get; init; } = 1;
 
     /// <summary>The share of genuine customers, from 0 to 1, who give up when asked for 3-D Secure.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -226,8 +220,4 @@ public sealed record CostPolicy
     /// <summary>The number of frauds that a model must have been trained on to block a payment.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int MinFraudsToBlock { get; init; }
-
-    /// <summary>Whether an earlier release made the policy. It decides as it did, so that it can be verified.</summary>
-    [JsonIgnore]
-    public bool IsLegacy => AuthenticatedLossShare is null;
 }

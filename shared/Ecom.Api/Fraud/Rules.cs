@@ -236,27 +236,3 @@ public sealed record ShadowCounts
     /// <summary>The number of matched payments that were allowed.</summary>
     public required long HeldAllowed { get; init; }
 }
-
-/// <summary>What would change if the shop accepted the new default rules.</summary>
-public sealed record DefaultsOffer
-{
-    /// <summary>
-    /// current if the shop started with these defaults. Otherwise offered, proposed, dismissed or accepted.
-    /// </summary>
-    public required string State { get; init; }
-
-    /// <summary>The client that proposed the change, or null if none did.</summary>
-    public required string? ProposedBy { get; init; }
-
-    /// <summary>Whether the shop has changed its rules, so that two clients must accept.</summary>
-    public required bool NeedsApproval { get; init; }
-
-    /// <summary>The rules that would become active.</summary>
-    public required IReadOnlyList<NamedRule> Added { get; init; }
-
-    /// <summary>The unchanged earlier defaults, which the added rules would replace.</summary>
-    public required IReadOnlyList<NamedRule> Retired { get; init; }
-
-    /// <summary>The rules that would stay active: the shop's own, and defaults that it has changed.</summary>
-    public required IReadOnlyList<NamedRule> Kept { get; init; }
-}

@@ -75,7 +75,7 @@ public sealed partial class RoleTests(SharedShop shop)
         "ReceiveLogs", "ReceiveMetrics", "ReceiveTraces", "UploadImportFile", "SearchLookupFiles", "PreviewPurchase",
         "SearchCustomers", "SearchListEntries", "ReadFeatures", "EstimatePlacement", "PreviewRecommendations",
         "SimulateRule", "PostWhatIf", "PreviewPromotion", "PreviewAudience", "ExplainRule", "ValidateRule",
-        "PreviewCampaign", "PreviewCounter", "BacktestDefaultRules", "GetRecommendationBatch", "RankProducts",
+        "PreviewCampaign", "PreviewCounter", "GetRecommendationBatch", "RankProducts",
         "BacktestRule", "TestWebhook", "ReadProductTotals", "HashIdentifier", "PreviewPriceTest", "PreviewMarkdown",
         "AddSimulatedSender",
     ];

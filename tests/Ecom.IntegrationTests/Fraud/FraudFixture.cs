@@ -20,7 +20,8 @@ public class FraudFixture : IAsyncLifetime
 
     /// <summary>Gets settings that enable only the weighted rules, whose scores do not depend on other tests.</summary>
     public static IReadOnlyDictionary<string, string?> Weighted { get; } = DefaultRules.Create()
-        .ToDictionary(rule => $"Fraud:Rules:{rule.Key}:Enabled", string? (rule) => $"{rule.Value.Points is null}");
+        .ToDictionary(rule => $"Fraud:Rules:{rule.Key}:Enabled", string? (_) => "false")
+        .Concat(WeightedRules.Settings).ToDictionary();
 
     /// <summary>Gets rules under which a few customers on one device raise an alert, at any time of day.</summary>
     public static IReadOnlyDictionary<string, string?> StrictRules { get; } = new Dictionary<string, string?>(Weighted)

@@ -38,7 +38,7 @@ public sealed class RuleLifecycleTests(FraudFixture fixture) : IClassFixture<Fra
         // The fixture disables the one rule that depends on the hour.
         Assert.Equal(
             ["dear_at_night"],
-            DefaultRules.Earlier.Keys.Where(DefaultRules.IsWeighted).Except(rules.Rules.Select(rule => rule.Code)));
+            WeightedRules.Settings.Keys.Select(key => key.Split(':')[2]).Except(rules.Rules.Select(rule => rule.Code)));
         Assert.Equal(("active", "configuration", 1), (ring[0].State, ring[0].Author, ring.Length));
         Assert.Contains(rules.Features, feature => feature.Name == "card_country");
         var document = await ReadAsync<JsonElement>(_author, "/openapi/v1.json");

@@ -115,6 +115,32 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(4, await connection.QuerySingleAsync<int>("select count(*)::integer from ring_customers"));
     }
 
+    [Theory]
+    [InlineData("offered", "card_shared weighted_many_share, own ")]
+    [InlineData("accepted", "card_shared weighted_many_share, device_ring weighted_many_share, own ")]
+    public async Task A_former_default_that_a_shop_changed_or_switched_on_becomes_its_own(string choice, string kept)
+    {
+        var database = await backends.CreateEmptyDatabaseAsync("fraud");
+        OldDatabase.MigrateTo("061", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
+        await using var connection = new NpgsqlConnection(database.ConnectionString);
+        await connection.ExecuteAsync(
+            """
+            insert into default_rules (state, merged, frozen) values ('offered', @choice, '{}');
+            insert into rules (
+                code, version, state, expression, weight, action, text, author, approver, created_at, activated_at)
+            select code, 1, 'active', 'amount > 1', 0.5, 'Score', 'Text.', author, author, now(), now()
+            from (values ('device_ring', 'configuration'), ('card_shared', 'analyst'), ('own', 'configuration'))
+                as stored (code, author)
+            """,
+            new { choice });
+
+        OldDatabase.MigrateTo("062", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
+
+        Assert.Equal(kept, await connection.QuerySingleAsync<string>("""
+            select string_agg(concat(code, ' ', evidence_group), ', ' order by code) from rules where state = 'active'
+            """));
+    }
+
     // Writes an alert as the release before windows and cases did.
     private static async Task<Guid> RaiseAsync(
         NpgsqlDataSource source, string paymentId, string state, bool isPublished)

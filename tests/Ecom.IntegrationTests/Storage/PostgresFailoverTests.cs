@@ -70,6 +70,8 @@ public sealed class PostgresFailoverTests(Backends backends) : IClassFixture<Bac
         settings["ConnectionStrings:Postgres"] += ListHosts(standby, primary);
         settings["Fraud:Rules:device_crowd:When"] = "amount > 1";
         settings["Fraud:Rules:device_crowd:Action"] = "Review";
+        settings["Fraud:Rules:device_crowd:Weight"] = "0.6";
+        settings["Fraud:Rules:device_crowd:Text"] = "Many customers use the device.";
         await using var fraud = await ServiceHost.StartAsync(app => app.AddFraud(), app => app.MapFraud(), settings);
         using var client = fraud.CreateClient("admin");
         await AssertCommandWorksAsync(primary.ConnectionString + ListHosts(standby, primary));

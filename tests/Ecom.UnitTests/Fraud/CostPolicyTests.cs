@@ -63,11 +63,6 @@ public sealed class CostPolicyTests
     public void An_exhausted_budget_neither_blocks_nor_allows_a_likely_fraud(double score) =>
         Assert.Equal(FraudDecision.Review, (_policy with { ReviewPrice = 1e9 }).Decide(score, 10_000));
 
-    [Fact]
-    public void A_policy_of_an_earlier_release_decides_as_it_did() => Assert.Equal(
-        FraudDecision.Block,
-        (_policy with { ReviewPrice = 1e9, AuthenticatedLossShare = null }).Decide(0.6, 10_000, isAuthenticated: true));
-
     [Theory]
     [InlineData(0.25, FraudDecision.Allow)] // 719 < 300 + 72 + 375
     [InlineData(0.27, FraudDecision.Review)] // 776 > 300 + 78 + 365
@@ -84,20 +79,6 @@ public sealed class CostPolicyTests
         Assert.Equal(policy.Version, (policy with { }).Version);
         Assert.NotEqual(policy.Version, _policy.Version);
         Assert.NotEqual((_policy with { DelayShare = 0 }).Version, _policy.Version);
-    }
-
-    // Decisions record the version of their policy, and are re-evaluated with it.
-    [Fact]
-    public void A_policy_of_an_earlier_release_keeps_its_version()
-    {
-        const string Stored = """
-            {"LossShare":1,"DisputeFee":1500,"InsultShare":0.3,"InsultCost":2000,"ReviewCost":300,"ReviewCatches":0.9,
-            "ReviewPrice":0}
-            """;
-
-        Assert.Equal(
-            Stored.ReplaceLineEndings(string.Empty),
-            JsonSerializer.Serialize(JsonSerializer.Deserialize<CostPolicy>(Stored)));
     }
 
     [Theory]

@@ -56,19 +56,6 @@ public sealed class DefaultAmountTests
         Assert.Equal(FraudSeverity.Medium, GetSeverity(500, new AlertOptions { LargeAmount = 500 }));
     }
 
-    [Fact]
-    public void A_configured_condition_stays()
-    {
-        var options = new FraudOptions();
-        options.Rules["dear_at_night"].When = "amount >= 5";
-
-        var rules = DefaultRules.ForCurrency("SEK", options.Rules);
-
-        Assert.Equal("amount >= 5", rules["dear_at_night"].When);
-        Assert.StartsWith("amount >= 300000 ", rules["dear_goods_elsewhere"].When, StringComparison.Ordinal);
-        Assert.Equal(options.Rules.Keys, rules.Keys);
-    }
-
     private static FraudSeverity GetSeverity(long amount, AlertOptions options) =>
         Severity.Compute(FraudDecision.Review, 0.5, 1, amount, "SEK", options);
 

@@ -11,24 +11,17 @@ public sealed class FraudConfigurationTests
     [Fact]
     public void A_rule_uses_its_configured_values()
     {
-        var options = Read("Fraud:Rules:device_ring:When", "device_customers_7d_with_this >= 4");
+        var rules = Read("Fraud:Rules:order_at_night:Enabled", "false").Rules;
 
-        Assert.Equal("device_customers_7d_with_this >= 4", options.Rules["device_ring"].When);
-        Assert.True(options.Rules["device_ring"].Enabled);
-        Assert.False(options.Rules["device_crowd"].Enabled);
+        Assert.Equal(["order_at_night"], rules.Where(rule => !rule.Value.Enabled).Select(rule => rule.Key));
     }
 
     [Fact]
-    public void Disabling_a_weighted_rule_disables_its_successor() =>
-        Assert.False(Read("Fraud:Rules:refund_abuse:Enabled", "false").Rules["customer_refunds"].Enabled);
-
-    [Fact]
-    public void A_setting_for_a_merged_rule_keeps_its_family_unmerged()
+    public void A_setting_for_an_unknown_rule_stops_the_start()
     {
-        var rules = Read("Fraud:Rules:order_through_proxy:Enabled", "false").Rules;
+        var rejected = Assert.Throws<OptionsValidationException>(() => Read("Fraud:Rules:device_ring:Weight", "0.4"));
 
-        Assert.False(rules["order_through_proxy"].Enabled || rules["order_hard_to_trace"].Enabled);
-        Assert.True(rules["order_prepaid_card"].Enabled && rules["buyer_many_cards"].Enabled);
+        Assert.Contains("Fraud:Rules:device_ring:when", rejected.Message, StringComparison.Ordinal);
     }
 
     [Theory]

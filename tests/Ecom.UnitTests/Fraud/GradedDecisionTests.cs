@@ -190,7 +190,6 @@ public sealed class GradedDecisionTests
     [InlineData("", null, 0, "points")]
     [InlineData("1", null, 0.5, "weight")]
     [InlineData("1", "No Code", 0, "group")]
-    [InlineData(null, "a", 0.5, "group")]
     public void An_invalid_rule_names_the_field(string? points, string? group, double weight, string field) =>
         Assert.Equal([field], (Weighted(weight) with { Points = points, Group = group }).Validate(out _).Keys);
 

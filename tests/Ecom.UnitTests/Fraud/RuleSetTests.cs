@@ -119,24 +119,6 @@ public sealed class RuleSetTests
         Assert.Equal(text, result.Reasons.Single(reason => reason.Code == code).Text);
     }
 
-    [Theory]
-    [InlineData("card_abroad_goods_elsewhere", 200, 1, 1)]
-    [InlineData("card_abroad_goods_elsewhere", 15_000, 1, 1)]
-    [InlineData("dear_goods_elsewhere", 40_000, 1, 0)]
-    [InlineData("account_takeover", 15_000, 0, 0)]
-    public void Shipping_to_another_country_counts_as_elsewhere_without_street_addresses(
-        string code, double amount, double isNew, double isCardAbroad)
-    {
-        RuleEvaluation EvaluateCountry(double isOtherCountry) => Weighted().Evaluate(Facts(
-            ("amount", amount), ("customer_is_new", isNew), ("card_payments_30d", 0),
-            ("customer_payments_365d", isNew == 1 ? 0 : 5), ("amount_over_customer_habit", isNew == 1 ? null : 4),
-            ("device_is_new_to_customer", 1), ("card_country_differs_from_ip", isCardAbroad),
-            ("shipping_country_differs_from_billing", isOtherCountry)));
-
-        Assert.Equal((FraudDecision.Review, code), (EvaluateCountry(1).Decision, EvaluateCountry(1).Reasons[0].Code));
-        Assert.Equal(FraudDecision.Allow, EvaluateCountry(0).Decision);
-    }
-
     [Fact]
     public void Reasons_report_negative_zero_as_zero_to_match_storage()
     {
@@ -165,9 +147,8 @@ public sealed class RuleSetTests
     public void A_stored_set_evaluates_exactly_like_the_original()
     {
         var rules = ByDefault();
-        var again = RuleSet.FromJson(rules.Json)!;
+        var again = RuleSet.FromJson(rules.Json, rules.Version)!;
 
-        Assert.Equal(rules.Version, again.Version);
         foreach (var facts in RandomFacts(500))
         {
             var (one, other) = (rules.Evaluate(facts), again.Evaluate(facts));
@@ -181,11 +162,9 @@ public sealed class RuleSetTests
     public void Correlated_rules_count_once_and_do_not_block_together()
     {
         var rules = new RuleSet(Content(
-            ("cards", Rule("amount >= 1", 0.6)), ("customers", Rule("amount >= 2", 0.5, "Review")),
-            ("other", Rule("amount >= 3", 0.8)), ("heavy", Rule("amount >= 4", 0.9))) with
-        {
-            Evidence = new Dictionary<string, string> { ["cards"] = "crowd", ["customers"] = "crowd" },
-        });
+            ("cards", Rule("amount >= 1", 0.6) with { Group = "crowd" }),
+            ("customers", Rule("amount >= 2", 0.5, "Review") with { Group = "crowd" }),
+            ("other", Rule("amount >= 3", 0.8)), ("heavy", Rule("amount >= 4", 0.9))));
 
         var crowd = rules.Evaluate(Facts(("amount", 2)));
         Assert.Equal((0.6, FraudDecision.Review), (Math.Round(crowd.Score, 12), crowd.Decision));
@@ -226,39 +205,19 @@ public sealed class RuleSetTests
             Facts((feature, value), ("customer_fraud_age_days", 32), ("mailbox_fraud_age_days", 32))).Decision);
 
     [Fact]
-    [Trait("Category", "Slow")]
-    public void A_stored_set_of_an_earlier_release_evaluates_as_it_did()
-    {
-        var rules = RuleSet.FromJson(Repository.Read("tests/Ecom.UnitTests/Fraud/released-rules.json"))!;
-        var held = 0;
-        foreach (var facts in RandomFacts(5_000))
-        {
-            var result = rules.Evaluate(facts);
-            var expected = ThresholdRules.Evaluate(facts.Vector, rules);
-            Assert.Equal(expected.Decision, result.Decision);
-            Assert.Equal(
-                BitConverter.DoubleToInt64Bits(expected.Score), BitConverter.DoubleToInt64Bits(result.Score));
-            Assert.Equal(expected.Reasons, result.Reasons);
-            held += result.Reasons.Count;
-        }
-
-        Assert.True(held > 5_000, $"Only {held} rules held.");
-    }
-
-    [Fact]
     public void The_default_rules_are_valid_and_configuration_changes_one_condition()
     {
         var options = new ConfigurationBuilder().AddInMemoryCollection(new Dictionary<string, string?>
         {
-            ["Rules:device_ring:When"] = "device_customers_7d_with_this >= 4",
+            ["Rules:order_at_night:When"] = "amount >= 4",
             ["Rules:mine:When"] = "amount > 1",
             ["Rules:mine:Weight"] = "0.1",
             ["Rules:mine:Text"] = "Much.",
         }).Build().Get<FraudOptions>()!;
 
         Assert.True(Check(options).Succeeded);
-        Assert.Equal(0.6, options.Rules["device_ring"].Weight);
-        Assert.Equal("device_customers_7d_with_this >= 4", options.Rules["device_ring"].When);
+        Assert.Equal(
+            DefaultRules.Create()["order_at_night"] with { When = "amount >= 4" }, options.Rules["order_at_night"]);
         Assert.Equal(DefaultRules.Create().Count + 1, options.Rules.Count);
     }
 
@@ -298,14 +257,12 @@ public sealed class RuleSetTests
 
     private static RuleSet ByDefault() => ReplayConfig.Create(new FraudOptions(), null).Rules;
 
-    private static RuleSet Weighted() =>
-        ReplayConfig.Create(
-            new FraudOptions
-            {
-                Rules = DefaultRules.Create().ToDictionary(
-                    rule => rule.Key, rule => rule.Value with { Enabled = DefaultRules.IsWeighted(rule.Key) }),
-            },
-            null).Rules;
+    private static RuleSet Weighted() => new(Content(
+    [
+        .. new ConfigurationBuilder()
+            .AddJsonFile(Path.Combine(Repository.Root, "tests/Ecom.Testing/weighted-rules.json"))
+            .Build().Get<Dictionary<string, RuleOptions>>()!.Select(rule => (rule.Key, rule.Value.ToDefinition())),
+    ]));
 
     private static RuleSet Rules(params (string Code, RuleDefinition Rule)[] rules) => new(Content(rules));
 

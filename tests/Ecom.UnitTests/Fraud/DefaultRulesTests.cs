@@ -8,7 +8,7 @@ using Ecom.Fraud.Rules;
 namespace Ecom.UnitTests.Fraud;
 
 /// <summary>Tests the promises of the default rules that no simulated situation covers.</summary>
-public sealed class GradedRulesTests
+public sealed class DefaultRulesTests
 {
     private static readonly ReplayConfig _config = ReplayConfig.Create(new FraudOptions(), model: null);
 
@@ -55,7 +55,7 @@ public sealed class GradedRulesTests
             ("gift_card_share", 1), ("buyer_is_new", 1), ("card_failures_1d", 0), (feature, value))));
 
     [Fact]
-    public void Every_default_rule_is_short_and_stands_in_the_reference() => Assert.All(GradedRules.All, one =>
+    public void Every_default_rule_is_short_and_stands_in_the_reference() => Assert.All(DefaultRules.All, one =>
     {
         Assert.InRange(one.Rule.When.Length + one.Rule.Points!.Length, 1, 400);
         Assert.Contains($"| `{one.Code}` | {one.Description} |", Repository.Read("docs/reference/rules.md"));
