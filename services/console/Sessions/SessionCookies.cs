@@ -67,14 +67,6 @@ internal sealed class SessionCookies(
     {
         var cookie = context.Principal!;
         context.RejectPrincipal();
-
-        // The cookies of earlier releases have a key's hash instead of a session.
-        if (cookie.FindFirstValue("key") is { } hash && keys.FindByHash(Convert.FromHexString(hash)) is { } key)
-        {
-            cookie = await StartAsync(context.HttpContext, new Session { KeyHash = key.Hash }, "API key");
-            context.ShouldRenew = true;
-        }
-
         if (Session.GetId(cookie) is { } id && await sessions.FindAsync(id) is { } session
             && session.IsCurrentCookie(cookie) && session.ToPrincipal(keys) is var user && Access.AllowsAnything(user))
         {

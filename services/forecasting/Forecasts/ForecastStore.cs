@@ -170,17 +170,6 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         database.ExecuteScalarAsync<long>(
             $"select count(*) {Matching}", new { category, search, change, now = clock.GetUtcNow() }, cancellation);
 
-    /// <summary>Whether an older release has stored forecasts without the coming year.</summary>
-    public Task<bool> LacksOutlooksAsync(CancellationToken cancellation)
-    {
-        const string Sql = """
-            select exists (
-                select from forecasts left join outlooks using (product_id, forecasted_at) where dispersion is null)
-            """;
-
-        return database.ExecuteScalarAsync<bool>(Sql, null, cancellation);
-    }
-
     /// <summary>
     /// Finishes a run and deletes the forecasts that it did not renew, because those products no longer sell.
     /// </summary>

@@ -16,11 +16,9 @@ internal sealed class OutlookReader(NpgsqlDataSource database)
         NpgsqlConnection connection, string[] productIds, CancellationToken cancellation)
     {
         const string Sql = """
-            select product_id, origin, price_ratios, list_ratios, coalesce(daily_units, point::real[]) as units,
-                   dispersion, level_variance, drift_variance, tails, economic_days,
-                   total_high80 - total_low80 as width80
-            from forecasts
-            left join outlooks using (product_id, forecasted_at)
+            select product_id, origin, price_ratios, list_ratios, daily_units, dispersion, level_variance,
+                   drift_variance, tails, economic_days
+            from forecasts join outlooks using (product_id, forecasted_at)
             where product_id = any(@productIds)
             """;
 
@@ -53,9 +51,6 @@ internal sealed class OutlookReader(NpgsqlDataSource database)
 
     private sealed record OutlookRow
     {
-        // The width of an 80 % interval, in standard deviations.
-        private const double Deviations80 = 2.5631;
-
         public required string ProductId { get; init; }
 
         public required DateOnly Origin { get; init; }
@@ -64,9 +59,9 @@ internal sealed class OutlookReader(NpgsqlDataSource database)
 
         public double[]? ListRatios { get; init; }
 
-        public required float[] Units { get; init; }
+        public required float[] DailyUnits { get; init; }
 
-        public double? Dispersion { get; init; }
+        public double Dispersion { get; init; }
 
         public double LevelVariance { get; init; }
 
@@ -76,27 +71,16 @@ internal sealed class OutlookReader(NpgsqlDataSource database)
 
         public int? EconomicDays { get; init; }
 
-        public double? Width80 { get; init; }
-
-        public ProductOutlook ToOutlook() => new(ProductId, Origin, Dispersion is { } known ? Read(known) : Extend())
+        public ProductOutlook ToOutlook() => new(ProductId, Origin, Read())
         {
             EconomicDays = EconomicDays,
             PriceRatios = new DailyRatios(PriceRatios),
             ListRatios = new DailyRatios(ListRatios),
         };
 
-        private DemandOutlook Read(double dispersion) => new(Units, dispersion, LevelVariance, DriftVariance)
+        private DemandOutlook Read() => new(DailyUnits, Dispersion, LevelVariance, DriftVariance)
         {
             Tails = Tails is [var lower, var upper, var safety] ? new(lower, upper, safety) : DemandTails.Normal,
         };
-
-        // A forecast of an older release continues at the mean of its last week until the next run replaces it.
-        private DemandOutlook Extend()
-        {
-            var month = Units.Take(28).Sum();
-            var later = Enumerable.Repeat(Units.TakeLast(7).Average(), DemandOutlook.YearDays + OrderTerms.MaxDays);
-            var dispersion = month > 0 && Width80 is { } width ? Math.Pow(width / Deviations80, 2) / month : 1;
-            return new DemandOutlook([.. Units, .. later], dispersion, 0, 0);
-        }
     }
 }

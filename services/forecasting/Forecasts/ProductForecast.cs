@@ -30,9 +30,7 @@ internal sealed record ProductForecast
 
     public required double[] High95 { get; init; }
 
-    /// <summary>
-    /// The demand of the coming year, which begins with <see cref="Point"/>. It is null in lists.
-    /// </summary>
+    /// <summary>The demand of the coming year, which begins with <see cref="Point"/>. It is null in lists.</summary>
     public DemandOutlook? Outlook { get; init; }
 
     /// <summary>The economic order quantity in days of demand. It is null if it is unknown, and in lists.</summary>
@@ -55,7 +53,7 @@ internal sealed record ProductForecast
     /// <summary>Expected units of the next 28 days, or of the horizon if that is shorter.</summary>
     public double Next28Days { get; init; }
 
-    // The intervals of the 28-day total. They are null in forecasts stored before these columns existed.
+    // The intervals of the 28-day total.
     public double? TotalLow80 { get; init; }
 
     public double? TotalHigh80 { get; init; }
@@ -64,22 +62,16 @@ internal sealed record ProductForecast
 
     public double? TotalHigh95 { get; init; }
 
-    /// <summary>
-    /// The actual minus the forecast four-week total for each back-test origin, latest first. It is null in forecasts
-    /// stored before this column existed.
-    /// </summary>
+    /// <summary>The actual minus the forecast four-week total for each back-test origin, latest first.</summary>
     public double[]? TotalErrors { get; init; }
 
     /// <summary>
     /// The planned price on each day, relative to the list price. Read days after the horizon through
-    /// <see cref="DailyRatios"/>. It is null in forecasts stored before this column existed.
+    /// <see cref="DailyRatios"/>.
     /// </summary>
     public double[]? PriceRatios { get; init; }
 
-    /// <summary>
-    /// The planned list price on each day, relative to today's. It is null in forecasts stored before this column
-    /// existed.
-    /// </summary>
+    /// <summary>The planned list price on each day, relative to today's.</summary>
     public double[]? ListRatios { get; init; }
 
     /// <summary>The discount on each day, as a share of the price.</summary>
@@ -96,9 +88,7 @@ internal sealed record ProductForecast
 
     public double? ElasticityOwnShare { get; init; }
 
-    /// <summary>
-    /// The uplift of a promotion beyond its price effect. It is null in forecasts stored before this column existed.
-    /// </summary>
+    /// <summary>The uplift of a promotion beyond its price effect.</summary>
     public double? Advertising { get; init; }
 
     /// <summary>Expected price of a unit, minor units of the base currency; null if it is unknown.</summary>
@@ -126,10 +116,7 @@ internal sealed record ProductForecast
     /// <summary>The units in unusually large orders that the forecast excludes.</summary>
     public int UnitsSetAside { get; init; }
 
-    /// <summary>
-    /// The largest excluded orders as JSON. It is null if there are none, and in forecasts stored before this column
-    /// existed.
-    /// </summary>
+    /// <summary>The largest excluded orders as JSON. It is null if there are none.</summary>
     public string? OrdersSetAside { get; init; }
 
     public DateTimeOffset ForecastedAt { get; init; }

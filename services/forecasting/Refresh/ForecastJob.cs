@@ -30,14 +30,13 @@ internal sealed class ForecastJob(
     : LeasedJob("forecast", TimeSpan.FromSeconds(1), leases, logger)
 {
     private TimeZoneInfo _timeZone = shop.TimeZone;
-    private bool _hasStarted;
 
     public override IReadOnlyList<string> Tables =>
         ["forecast_runs", "stale_forecasts", "order_lines", "launches", "arriving_history"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        await RequestRunIfIncompatibleAsync(cancellation);
+        await FollowTimeZoneAsync(cancellation);
         var import = await history.ReadStateAsync(cancellation);
         if (import == ImportState.Ended)
         {
@@ -67,16 +66,13 @@ internal sealed class ForecastJob(
         }
     }
 
-    // The stored forecasts may be for another time zone, or from an older release.
-    private async Task RequestRunIfIncompatibleAsync(CancellationToken cancellation)
+    private async Task FollowTimeZoneAsync(CancellationToken cancellation)
     {
-        if (!_timeZone.Equals(shop.TimeZone) || (!_hasStarted && await forecasts.LacksOutlooksAsync(cancellation)))
+        if (!_timeZone.Equals(shop.TimeZone))
         {
             _timeZone = shop.TimeZone;
             await runs.RequestFreshRunAsync(cancellation);
         }
-
-        _hasStarted = true;
     }
 
     // The first sale of a new day starts a run, so that all forecasts have the same origin.

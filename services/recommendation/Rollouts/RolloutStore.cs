@@ -226,25 +226,8 @@ internal sealed class RolloutStore(
         await RecordAsync(connection, rollout with { Number = number }, cancellation);
     }
 
-    // A replica of a release without rollouts switches versions at once. This first closes the rollouts it overtook.
-    private async Task<List<Rollout>> ReadOpenAsync(NpgsqlConnection connection, CancellationToken cancellation)
-    {
-        const string Verdict = "A replica of an earlier release switched the version for all visitors.";
-        const string Overtaken = """
-            select number from rollouts r
-            where ended_at is null and exists (
-                select from generations g
-                where g.state in ('current', 'pending', 'running') and g.promoted_at > r.promoted_at
-                    or g.state = 'current' and g.rollout = r.number)
-            """;
-
-        foreach (var number in await connection.QueryAsync<int>(Overtaken, null, cancellation))
-        {
-            await CloseAsync(connection, number, Superseded, Verdict, cancellation);
-        }
-
-        return await connection.QueryAsync<Rollout>(SelectOpen, null, cancellation);
-    }
+    private static Task<List<Rollout>> ReadOpenAsync(NpgsqlConnection connection, CancellationToken cancellation) =>
+        connection.QueryAsync<Rollout>(SelectOpen, null, cancellation);
 
     private async Task<Rollout> CloseAsync(
         NpgsqlConnection connection, int number, string state, string verdict, CancellationToken cancellation)

@@ -12,12 +12,11 @@ namespace Ecom.Training.Products;
 /// </summary>
 internal sealed class CatalogueStore(NpgsqlDataSource database)
 {
-    // Earlier releases read group_version during an upgrade.
     private const string Upsert = """
         insert into products (
-            product_id, version, name, brand, category, price, active, group_id, group_version, group_name, currency,
+            product_id, version, name, brand, category, price, active, group_id, group_name, currency,
             other_categories, attributes, details, description_terms, content_version, listed, listing_version)
-        select product_id, version, name, brand, category, price, active, group_id, version, group_name, currency,
+        select product_id, version, name, brand, category, price, active, group_id, group_name, currency,
             other_categories, attributes, details::json, description_terms, version, listed, version
         from json_to_recordset(@rows::json) as sent (
             product_id text, version bigint, name text, brand text, category text, price bigint, active boolean,
@@ -27,7 +26,7 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
         on conflict (product_id) do update
         set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
             price = excluded.price, active = excluded.active, group_id = excluded.group_id,
-            group_version = excluded.version, group_name = excluded.group_name, currency = excluded.currency,
+            group_name = excluded.group_name, currency = excluded.currency,
             other_categories = excluded.other_categories, attributes = excluded.attributes, details = excluded.details,
             description_terms = excluded.description_terms, content_version = excluded.version,
             listed = excluded.listed, listing_version = excluded.version

@@ -93,7 +93,7 @@ public sealed partial class PurchasingTests
     }
 
     [Fact]
-    public async Task An_order_that_the_previous_release_inserts_gets_a_number()
+    public async Task An_order_of_a_single_line_gets_a_number()
     {
         var id = Guid.NewGuid();
         await ExecuteAsync(

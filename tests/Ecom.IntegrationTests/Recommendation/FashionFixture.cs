@@ -38,7 +38,7 @@ public sealed class FashionFixture : IAsyncLifetime
         await Training.ConsumedAsync();
 
         // This is how an upgrade finds the products.
-        await Training.ExecuteAsync("update products set group_id = null, group_version = 0, content_version = 0");
+        await Training.ExecuteAsync("update products set group_id = null, content_version = 0");
         Training.Interactions = PlantedTastes.ToBody(messages.SelectMany(ToLines));
         var training = Training.TrainAsync("blend", new { searchSeconds = 1 });
 
