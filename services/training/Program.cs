@@ -1,3 +1,4 @@
+using System.Globalization;
 using Ecom.Storage.Postgres;
 using Ecom.Training;
 using Ecom.Training.Runs;
@@ -5,6 +6,7 @@ using Ecom.Training.Runs;
 // The service starts itself as a child process for each run, so that a run can be killed and its memory released.
 if (args is ["train", ..])
 {
+    CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
     return await TrainingChild.RunAsync();
 }
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Polly;
 
 namespace Ecom.Client;
 
@@ -25,7 +25,6 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     // The platform accepts 1 MB; the difference leaves room for the JSON envelope.
     private const int MaxBytes = 1_000_000;
 
-    private static readonly TimeSpan _initialDelay = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(30);
 
     private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
@@ -33,7 +32,22 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
-    private readonly TimeProvider _clock = clock ?? TimeProvider.System;
+    // The platform may have received a request that failed, but message ids make the retry safe.
+    private readonly ResiliencePipeline<HttpResponseMessage> _retry =
+        new ResiliencePipelineBuilder<HttpResponseMessage> { TimeProvider = clock }.AddRetry(new()
+        {
+            ShouldHandle = sent => new(sent.AttemptNumber + 1 < attempts && (sent.Outcome.Exception is { } error
+                ? IsNetworkFailure(error, sent.Context.CancellationToken)
+                : IsTransient(sent.Outcome.Result!.StatusCode))),
+            MaxRetryAttempts = int.MaxValue,
+            BackoffType = DelayBackoffType.Exponential,
+            UseJitter = true,
+            Delay = TimeSpan.FromMilliseconds(500),
+            MaxDelay = _maxDelay,
+            DelayGenerator = failed => new(failed.Outcome.Result is { } response
+                ? EcomRequestException.RetryAfter(response, clock ?? TimeProvider.System, _maxDelay)
+                : null),
+        }).Build();
 
     /// <summary>Sends one event of any type.</summary>
     /// <exception cref="EcomRequestException">The request was rejected or could not be sent.</exception>
@@ -125,37 +139,24 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     private async Task<BatchResponse> SendWithRetryAsync(
         HttpMethod method, string path, byte[] body, CancellationToken cancellation)
     {
-        for (var attempt = 1; ; attempt++)
+        try
         {
-            TimeSpan? retryAfter = null;
-            try
-            {
-                using var request = new HttpRequestMessage(method, path) { Content = new ByteArrayContent(body) };
-                request.Content.Headers.ContentType = new("application/json");
-                using var response = await http.SendAsync(request, cancellation);
-                if (response.IsSuccessStatusCode)
-                {
-                    return await response.Content.ReadFromJsonAsync<BatchResponse>(_json, cancellation)
-                        ?? throw new EcomRequestException((int)response.StatusCode, "The response is empty", null);
-                }
+            using var response = await _retry.ExecuteAsync(SendOnceAsync, cancellation);
+            return !response.IsSuccessStatusCode
+                ? throw await EcomRequestException.FromResponseAsync(response, cancellation)
+                : await response.Content.ReadFromJsonAsync<BatchResponse>(_json, cancellation)
+                    ?? throw new EcomRequestException((int)response.StatusCode, "The response is empty", null);
+        }
+        catch (Exception error) when (IsNetworkFailure(error, cancellation))
+        {
+            throw new EcomRequestException(0, "The platform cannot be reached", error.Message, error);
+        }
 
-                if (attempt >= attempts || !IsTransient(response.StatusCode))
-                {
-                    throw await EcomRequestException.FromResponseAsync(response, cancellation);
-                }
-
-                retryAfter = EcomRequestException.RetryAfter(response, _clock, _maxDelay);
-            }
-            catch (Exception error) when (IsNetworkFailure(error, cancellation) && attempt < attempts)
-            {
-                // The platform may have received the request, but message ids make the retry safe.
-            }
-            catch (Exception error) when (IsNetworkFailure(error, cancellation))
-            {
-                throw new EcomRequestException(0, "The platform cannot be reached", error.Message, error);
-            }
-
-            await Task.Delay(retryAfter ?? GetBackoff(attempt), _clock, cancellation);
+        async ValueTask<HttpResponseMessage> SendOnceAsync(CancellationToken token)
+        {
+            using var request = new HttpRequestMessage(method, path) { Content = new ByteArrayContent(body) };
+            request.Content.Headers.ContentType = new("application/json");
+            return await http.SendAsync(request, token);
         }
     }
 
@@ -166,13 +167,6 @@ public sealed class IngestionClient(HttpClient http, int attempts = 6, TimeProvi
     private static bool IsTransient(HttpStatusCode status) => status is
         HttpStatusCode.TooManyRequests or HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable
         or HttpStatusCode.GatewayTimeout or HttpStatusCode.RequestTimeout;
-
-    // Up to 25% jitter keeps clients that failed together from retrying together.
-    private static TimeSpan GetBackoff(int attempt)
-    {
-        var delay = Math.Min(_initialDelay.TotalMilliseconds * Math.Pow(2, attempt - 1), _maxDelay.TotalMilliseconds);
-        return TimeSpan.FromMilliseconds(delay * (1 - (RandomNumberGenerator.GetInt32(256) / 1024.0)));
-    }
 
     private sealed record BatchResponse(IReadOnlyList<EventVerdict> Results);
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Ecom.Hosting.Health;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Jobs;
@@ -35,6 +36,8 @@ public static class ServiceDefaults
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(service);
 
+        // The machine's language must not put a decimal comma into SQL, CSS or an address.
+        CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
         builder.Configuration.AddSecretFiles();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.AddServerHeader = false);
         builder.Services.TryAddSingleton(TimeProvider.System);

@@ -7,6 +7,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Npgsql;
+using Polly;
 
 namespace Ecom.Messaging;
 
@@ -65,31 +66,29 @@ internal sealed partial class OutboxRelay(
 
     private async Task RepeatAsync(Func<CancellationToken, Task> relay, CancellationToken stoppingToken)
     {
-        var failures = 0;
-        while (!stoppingToken.IsCancellationRequested)
+        var retry = new ResiliencePipelineBuilder().AddRetry(new()
         {
-            try
+            ShouldHandle = sent => new(sent.Outcome.Exception is not null && !stoppingToken.IsCancellationRequested),
+            MaxRetryAttempts = int.MaxValue,
+            BackoffType = DelayBackoffType.Linear,
+            Delay = TimeSpan.FromSeconds(1),
+            MaxDelay = TimeSpan.FromSeconds(5),
+            OnRetry = failed =>
             {
-                await relay(stoppingToken);
-                failures = 0;
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                return;
-            }
-            catch (Exception error)
-            {
-                failures++;
-
                 // A broker that comes back may have lost its queues.
                 gate.Close();
-                if (BitOperations.IsPow2(failures))
+                if (BitOperations.IsPow2(failed.AttemptNumber + 1))
                 {
-                    LogFailed(failures, error.Message);
+                    LogFailed(failed.AttemptNumber + 1, failed.Outcome.Exception!.Message);
                 }
 
-                await Task.Delay(TimeSpan.FromSeconds(Math.Min(failures, 5)), stoppingToken);
-            }
+                return default;
+            },
+        }).Build();
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            await retry.ExecuteAsync(async token => await relay(token), stoppingToken).AsTask()
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

@@ -94,7 +94,7 @@ public sealed partial class ShopOptions
                 $"\"{BaseCurrency}\" is not a currency. Write an ISO 4217 code such as EUR.");
         }
 
-        if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out _))
+        if (!TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone, out var zone) || !zone.HasIanaId)
         {
             yield return (
                 nameof(TimeZone),

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using StandardWebhooks;
 
 namespace Ecom.Webhooks;
 
@@ -19,7 +20,9 @@ public static class WebhookSignature
         var timestamp = at.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
         request.Headers.Add("webhook-id", $"{id}");
         request.Headers.Add("webhook-timestamp", timestamp);
-        request.Headers.Add("webhook-signature", ComputeStandard(secrets, $"{id}", timestamp, body));
+        request.Headers.Add(
+            "webhook-signature",
+            string.Join(' ', secrets.Select(secret => new StandardWebhook(secret).Sign($"{id}", at, body))));
         request.Headers.Add(Header, Compute(secrets, at, body));
         request.Headers.Add("X-Ecom-Delivery", $"{id}");
         request.Headers.Add("X-Ecom-Event", kind);
@@ -38,17 +41,5 @@ public static class WebhookSignature
         var signatures = secrets.Select(secret =>
             $",v1={Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), signed))}");
         return $"t={seconds}{string.Concat(signatures)}";
-    }
-
-    /// <summary>
-    /// Computes the header <c>webhook-signature</c> of Standard Webhooks: the HMAC-SHA256 of "id.timestamp.body" with
-    /// each valid secret. The key is the secret after its prefix, decoded as base64.
-    /// </summary>
-    public static string ComputeStandard(IEnumerable<string> secrets, string id, string timestamp, string body)
-    {
-        var signed = Encoding.UTF8.GetBytes($"{id}.{timestamp}.{body}");
-        return string.Join(' ', secrets
-            .Select(secret => Convert.FromBase64String(secret[WebhookSecrets.Prefix.Length..]))
-            .Select(key => $"v1,{Convert.ToBase64String(HMACSHA256.HashData(key, signed))}"));
     }
 }

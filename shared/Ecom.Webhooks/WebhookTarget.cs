@@ -7,6 +7,10 @@ namespace Ecom.Webhooks;
 /// Restricts webhook targets, so that a subscriber cannot use this service to reach internal addresses (server-side
 /// request forgery).
 /// </summary>
+/// <remarks>
+/// The handler of Microsoft.Security.AntiSSRF cannot switch off proxies and spans, whose URLs would hold secrets, and
+/// cannot check an address without calling it.
+/// </remarks>
 public static class WebhookTarget
 {
     private const int MaxUrlLength = 2_000;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using Ecom.Cli.Infrastructure;
 using Npgsql;
 using Spectre.Console;
@@ -12,6 +13,7 @@ internal static class Terminal
     /// <returns>Exit code of the program.</returns>
     public static async Task<int> InvokeAsync(Command root, string[] args)
     {
+        CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;
         // Wrapped lines of a pipe or a log file can be neither searched nor copied.
         if (Console.IsOutputRedirected)
         {

@@ -1,3 +1,5 @@
+using Ecom.Hosting.Http;
+
 namespace Ecom.Analytics.Stats;
 
 /// <summary>A figure of a report: the sum of a column, or the ratio of two sums.</summary>
@@ -154,9 +156,9 @@ internal sealed record Metric(string Name, string Label, string Unit, string Def
     /// <summary>Returns whether a column counts an order once, however many of its lines match.</summary>
     public static bool CountsOrders(string column) => column is "orders" or "cancelled_orders" or "estimated_orders";
 
-    /// <summary>Formats in major units. CsvFile would round a number, and escape a string's minus sign.</summary>
-    public FormattableString ToCsv(decimal? value, int minorDigits) =>
-        $"{value * (Unit == Money ? new(1, 0, 0, false, (byte)minorDigits) : 1m)}";
+    /// <summary>Returns the value in major units.</summary>
+    public ExactNumber ToCsv(decimal? value, int minorDigits) =>
+        new(value * (Unit == Money ? new(1, 0, 0, false, (byte)minorDigits) : 1m));
 
     /// <summary>Returns the value, with money rounded to minor units, or null if it is undefined.</summary>
     public decimal? Compute(Func<string, long> getSum)

@@ -233,17 +233,17 @@ public sealed partial class DataTable<T>
         {
             ColumnKind.Product =>
             [
-                (CsvFile.FormatField($"{title} id"), value),
-                (CsvFile.FormatField(title), row => value(row) is string id ? names.GetValueOrDefault(id) : null),
+                ($"{title} id", value),
+                (title, row => value(row) is string id ? names.GetValueOrDefault(id) : null),
             ],
             ColumnKind.Money =>
             [
-                (CsvFile.FormatField($"{title} ({Format.Currency})"),
+                ($"{title} ({Format.Currency})",
                     row => value(row) is { } minor ? Format.ToMajor(ToDouble(minor)) : null),
             ],
             _ =>
             [
-                (CsvFile.FormatField(title), row => value(row) switch
+                (title, row => value(row) switch
                 {
                     DateTimeOffset at => Format.Time(at, "yyyy-MM-dd HH:mm:ss"),
                     DateOnly day => day.ToString("O", CultureInfo.InvariantCulture),

@@ -1,4 +1,3 @@
-using System.Text;
 using Ecom.Contracts.Profiles;
 using Ecom.Hosting.Http;
 
@@ -62,11 +61,8 @@ internal sealed class MemberCsvResult(
     /// <summary>The decimal places of their prices.</summary>
     public int MinorDigits { get; init; }
 
-    public async Task ExecuteAsync(HttpContext httpContext)
+    public Task ExecuteAsync(HttpContext httpContext)
     {
-        httpContext.Response.ContentType = "text/csv; charset=utf-8";
-        httpContext.Response.Headers.ContentDisposition = "attachment; filename=audience.csv";
-
         var columns = _columns.ToList();
         columns.InsertRange(1, content.Contacts ? _contactColumns : []);
         columns.AddRange(content.Predictions ? _predictionColumns : []);
@@ -94,13 +90,6 @@ internal sealed class MemberCsvResult(
             MatchedProduct? Find(AudienceMember member) => member.MatchedProducts?.ElementAtOrDefault(number - 1);
         }
 
-        // Without a byte order mark, spreadsheets read the file in the machine's legacy code page.
-        await using var text = new StreamWriter(httpContext.Response.Body, new UTF8Encoding(true), leaveOpen: true);
-        await text.WriteAsync(string.Join(',', columns.Select(column => column.Header)) + "\r\n");
-        await foreach (var member in members.WithCancellation(httpContext.RequestAborted))
-        {
-            var fields = columns.Select(column => CsvFile.FormatField(column.Value(member)));
-            await text.WriteAsync(string.Join(',', fields) + "\r\n");
-        }
+        return CsvFile.WriteAsync(httpContext, "audience", members, [.. columns]);
     }
 }

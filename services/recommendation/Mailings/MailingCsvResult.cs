@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Recommendation.Serving;
@@ -12,8 +11,6 @@ namespace Ecom.Recommendation.Mailings;
 internal sealed class MailingCsvResult(IAsyncEnumerable<MailingRow> rows, int count, IEnumerable<string> attributes)
     : IResult
 {
-    private const int BufferSize = 16 * 1024;
-
     private readonly Column[] _columns =
     [
         ("Id", item => item.ProductId),
@@ -28,25 +25,16 @@ internal sealed class MailingCsvResult(IAsyncEnumerable<MailingRow> rows, int co
         .. attributes.Select(Column (name) => ($"_{name}", item => FormatAttribute(item, name))),
     ];
 
-    public async Task ExecuteAsync(HttpContext httpContext)
-    {
-        var response = httpContext.Response;
-        response.ContentType = "text/csv; charset=utf-8";
-        response.Headers.ContentDisposition = "attachment; filename=recommendations.csv";
-
-        // Without a byte order mark, spreadsheets read the file in the machine's legacy code page.
-        await using var text = new StreamWriter(response.Body, new UTF8Encoding(true), BufferSize, leaveOpen: true);
-        var cells = Enumerable.Range(0, count).SelectMany(_ => _columns, (at, column) => (at, column)).ToArray();
-        var headers = cells.Select(cell => $"product{cell.at + 1}{cell.column.Header}");
-        await text.WriteAsync(FormatLine(["customerId", "status", "recommendationId", .. headers]));
-        await foreach (var row in rows)
-        {
-            var values = cells.Select(cell => cell.at < row.Items.Count ? cell.column.Value(row.Items[cell.at]) : null);
-            await text.WriteAsync(FormatLine([row.CustomerId, row.Status, row.RecommendationId, .. values]));
-        }
-    }
-
-    private static string FormatLine(string?[] fields) => string.Join(',', fields.Select(CsvFile.FormatField)) + "\r\n";
+    public Task ExecuteAsync(HttpContext httpContext) => CsvFile.WriteAsync(
+        httpContext,
+        "recommendations",
+        rows,
+        [
+            ("customerId", row => row.CustomerId), ("status", row => row.Status),
+            ("recommendationId", row => row.RecommendationId),
+            .. Enumerable.Range(0, count).SelectMany(_ => _columns, (string, Func<MailingRow, object?>) (at, column) =>
+                ($"product{at + 1}{column.Header}", row => at < row.Items.Count ? column.Value(row.Items[at]) : null)),
+        ]);
 
     private static string? FormatAttribute(RecommendedProduct item, string name) =>
         item.Attributes is not { } all || !all.TryGetProperty(name, out var value) ? null

@@ -3,6 +3,7 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Ecom.Training.Tasks;
+using Polly;
 
 namespace Ecom.Training.Data;
 
@@ -12,7 +13,11 @@ namespace Ecom.Training.Data;
 /// <param name="inspection">Checks the rows, if they are for training.</param>
 internal sealed class DataSource(HttpClient http, DataFeed feed, IDataInspection? inspection = null)
 {
-    private const int Attempts = 3;
+    private static readonly ResiliencePipeline _retry = new ResiliencePipelineBuilder().AddRetry(new()
+    {
+        ShouldHandle = new PredicateBuilder().Handle<HttpRequestException>(),
+        Delay = TimeSpan.FromMilliseconds(250),
+    }).Build();
 
     /// <summary>Returns a source for another feed of the same service.</summary>
     public DataSource WithFeed(DataFeed other) => new(http, other);
@@ -82,24 +87,18 @@ internal sealed class DataSource(HttpClient http, DataFeed feed, IDataInspection
 
     private async Task<HttpResponseMessage> OpenAsync(string path, CancellationToken cancellation)
     {
-        for (var attempt = 1; ; attempt++)
+        try
         {
-            try
-            {
-                return EnsureSuccess(await http.GetAsync(
-                    path, HttpCompletionOption.ResponseHeadersRead, cancellation));
-            }
-            catch (HttpRequestException) when (attempt < Attempts)
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(250 * attempt), TimeProvider.System, cancellation);
-            }
-            catch (HttpRequestException error)
-            {
-                throw new TrainingException(
-                    $"The {feed.ServiceTitle} cannot be reached at {http.BaseAddress}: {error.Message} "
-                    + "Check that it is running (./ecom status), then start the run again.",
-                    error);
-            }
+            return EnsureSuccess(await _retry.ExecuteAsync(
+                async token => await http.GetAsync(path, HttpCompletionOption.ResponseHeadersRead, token),
+                cancellation));
+        }
+        catch (HttpRequestException error)
+        {
+            throw new TrainingException(
+                $"The {feed.ServiceTitle} cannot be reached at {http.BaseAddress}: {error.Message} "
+                + "Check that it is running (./ecom status), then start the run again.",
+                error);
         }
     }
 

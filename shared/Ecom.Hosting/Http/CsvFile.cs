@@ -1,6 +1,5 @@
-using System.Buffers;
 using System.Globalization;
-using System.Text;
+using CsvHelper;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -15,8 +14,15 @@ public static class CsvFile
     /// <summary>The value of <c>format</c> that selects a CSV file.</summary>
     public const string Csv = "csv";
 
-    // Spreadsheets also split at semicolons or tabs, depending on their locale.
-    private static readonly SearchValues<char> _quoted = SearchValues.Create(",;\t\"\r\n");
+    private const string ContentType = "text/csv; charset=utf-8";
+
+    // Spreadsheets need the byte order mark, run formulas, and in some locales also split at semicolons or tabs.
+    private static readonly CsvWriterOptions _options = new()
+    {
+        WriteByteOrderMark = true,
+        Injection = CsvInjection.Escape,
+        ShouldQuote = (field, _, _, _) => field.ContainsAny(';', '\t'),
+    };
 
     /// <param name="name">The file name without an extension.</param>
     /// <param name="rows">The rows, one per line.</param>
@@ -24,28 +30,45 @@ public static class CsvFile
     public static FileContentHttpResult Create<T>(
         string name, IEnumerable<T> rows, params (string Header, Func<T, object?> Value)[] columns)
     {
-        // Without a byte order mark, spreadsheets assume the machine's legacy code page.
-        var text = new StringBuilder("\uFEFF").AppendJoin(',', columns.Select(column => column.Header)).Append("\r\n");
-        foreach (var row in rows)
+        using var file = new MemoryStream();
+        using (var csv = CsvWriter.Create(file, _options))
         {
-            text.AppendJoin(',', columns.Select(column => FormatField(column.Value(row)))).Append("\r\n");
+            csv.WriteRecord(Array.ConvertAll(columns, column => column.Header));
+            foreach (var row in rows)
+            {
+                Array.ForEach(columns, column => Write(csv, column.Value(row)));
+                csv.EndRecord();
+            }
         }
 
-        return TypedResults.File(Encoding.UTF8.GetBytes(text.ToString()), "text/csv; charset=utf-8", $"{name}.csv");
+        return TypedResults.File(file.ToArray(), ContentType, $"{name}.csv");
     }
 
-    /// <summary>Formats a value as a CSV field, escaping text that a spreadsheet would run as a formula.</summary>
-    public static string FormatField(object? value)
+    /// <summary>Writes the rows to the response as they come.</summary>
+    public static async Task WriteAsync<T>(
+        HttpContext http, string name, IAsyncEnumerable<T> rows, (string Header, Func<T, object?> Value)[] columns)
     {
-        if (value is not string text)
+        http.Response.ContentType = ContentType;
+        http.Response.Headers.ContentDisposition = $"attachment; filename={name}.csv";
+        await using var csv = CsvWriter.Create(http.Response.Body, _options, leaveOpen: true);
+        await csv.WriteRecordAsync(Array.ConvertAll(columns, column => column.Header), http.RequestAborted);
+        await foreach (var row in rows.WithCancellation(http.RequestAborted))
         {
-            return value is DateTimeOffset at
-                ? at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture)
-                : string.Create(CultureInfo.InvariantCulture, $"{value:0.###}");
+            Array.ForEach(columns, column => Write(csv, column.Value(row)));
+            await csv.EndRecordAsync(http.RequestAborted);
         }
-
-        // Spreadsheets treat text that starts with one of these characters as a formula.
-        text = text is ['=' or '+' or '-' or '@' or '\t' or '\r', ..] ? $"'{text}" : text;
-        return !text.ContainsAny(_quoted) ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
+
+    private static void Write(CsvWriter csv, object? value) => csv.WriteField(value switch
+    {
+        DateTimeOffset at => at.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture),
+        double or float or decimal
+            when decimal.TryParse($"{value:0.###}", CultureInfo.CurrentCulture, out var rounded) => rounded,
+        ExactNumber exact => exact.Value,
+        bool flag => flag.ToString(),
+        _ => value,
+    });
 }
+
+/// <summary>A number that a CSV file shows with all of its decimal places.</summary>
+public readonly record struct ExactNumber(decimal? Value);

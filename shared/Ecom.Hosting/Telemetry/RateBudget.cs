@@ -3,6 +3,7 @@ namespace Ecom.Hosting.Telemetry;
 /// <summary>
 /// A thread-safe rate limiter that allows a number of operations per period, which may all come in one burst.
 /// </summary>
+/// <remarks>TokenBucketRateLimiter takes no clock, so the tests of limits per second would depend on speed.</remarks>
 internal sealed class RateBudget(int count, TimeProvider clock, int periodSeconds = 1)
 {
     private readonly long _period = clock.TimestampFrequency * periodSeconds;

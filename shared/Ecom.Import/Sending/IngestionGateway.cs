@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
+using Polly;
 
 namespace Ecom.Import.Sending;
 
@@ -13,6 +14,24 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
     private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(30);
     private static readonly MediaTypeHeaderValue _json = new("application/json");
     private static readonly JsonSerializerOptions _web = new(JsonSerializerDefaults.Web);
+
+    private readonly ResiliencePipeline<HttpResponseMessage> _retry =
+        new ResiliencePipelineBuilder<HttpResponseMessage> { TimeProvider = time }.AddRetry(new()
+        {
+            ShouldHandle = sent => new(sent.Outcome.Exception is { } error
+                ? IsNetworkFailure(error, sent.Context.CancellationToken) && !HttpFailure.IsTls(error)
+                : IsTransient(sent.Outcome.Result!)),
+            MaxRetryAttempts = MaxAttempts - 1,
+            BackoffType = DelayBackoffType.Exponential,
+            Delay = TimeSpan.FromMilliseconds(250),
+            MaxDelay = _maxDelay,
+            DelayGenerator = failed => new(failed.Outcome.Result?.Headers.RetryAfter is { } after
+                ? TimeSpan.FromMilliseconds(Math.Clamp(
+                    (after.Delta ?? (after.Date!.Value - time.GetUtcNow())).TotalMilliseconds,
+                    50,
+                    _maxDelay.TotalMilliseconds))
+                : null),
+        }).Build();
 
     /// <summary>Creates a gateway for the service at an address.</summary>
     public static IngestionGateway Connect(Uri address, string key, TimeProvider time)
@@ -40,56 +59,35 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
     public async Task<T> SendAsync<T>(
         HttpMethod method, string path, Func<HttpContent?> createBody, CancellationToken cancellation)
     {
-        for (var attempt = 1; ; attempt++)
+        try
         {
-            TimeSpan? retryAfter = null;
-            string problem;
-            try
-            {
-                using var request = new HttpRequestMessage(method, path) { Content = createBody() };
-                using var response = await http.SendAsync(request, cancellation);
-                if (response.IsSuccessStatusCode)
-                {
-                    return response.StatusCode == HttpStatusCode.NoContent
-                        ? default!
-                        : await ReadAsync<T>(response, cancellation);
-                }
+            using var response = await _retry.ExecuteAsync(SendOnceAsync, cancellation);
+            return !response.IsSuccessStatusCode
+                ? throw new SetupException(
+                    Describe(IsTransient(response), await HttpFailure.DescribeAsync(response, cancellation)))
+                : response.StatusCode == HttpStatusCode.NoContent ? default!
+                : await ReadAsync<T>(response, cancellation);
+        }
+        catch (Exception error) when (IsNetworkFailure(error, cancellation))
+        {
+            throw new SetupException(Describe(!HttpFailure.IsTls(error), HttpFailure.Describe(error)), error);
+        }
 
-                problem = await HttpFailure.DescribeAsync(response, cancellation);
-                if (response.StatusCode is not (HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
-                    or HttpStatusCode.BadGateway or HttpStatusCode.GatewayTimeout))
-                {
-                    throw new SetupException($"{http.BaseAddress}{path} {problem}");
-                }
+        string Describe(bool wasRetried, string problem) =>
+            $"{(wasRetried ? $"After {MaxAttempts} attempts, " : "")}{http.BaseAddress}{path} {problem}";
 
-                retryAfter = response.Headers.RetryAfter is { } after
-                    ? after.Delta ?? after.Date - time.GetUtcNow()
-                    : null;
-            }
-            catch (Exception exception) when (exception is HttpRequestException or IOException
-                || (exception is TaskCanceledException && !cancellation.IsCancellationRequested))
-            {
-                problem = HttpFailure.Describe(exception);
-                if (HttpFailure.IsTls(exception))
-                {
-                    throw new SetupException($"{http.BaseAddress}{path} {problem}", exception);
-                }
-            }
-
-            if (attempt == MaxAttempts)
-            {
-                throw new SetupException($"After {attempt} attempts, {http.BaseAddress}{path} {problem}");
-            }
-
-            await Task.Delay(GetDelay(retryAfter, attempt), time, cancellation);
+        async ValueTask<HttpResponseMessage> SendOnceAsync(CancellationToken token)
+        {
+            using var request = new HttpRequestMessage(method, path) { Content = createBody() };
+            return await http.SendAsync(request, token);
         }
     }
 
-    private static TimeSpan GetDelay(TimeSpan? retryAfter, int attempt)
-    {
-        var wait = retryAfter ?? TimeSpan.FromMilliseconds(250 * Math.Pow(2, attempt - 1));
-        return TimeSpan.FromTicks(Math.Clamp(wait.Ticks, TimeSpan.FromMilliseconds(50).Ticks, _maxDelay.Ticks));
-    }
+    private static bool IsTransient(HttpResponseMessage reply) => (int)reply.StatusCode is 429 or 502 or 503 or 504;
+
+    private static bool IsNetworkFailure(Exception error, CancellationToken cancellation) =>
+        error is HttpRequestException or IOException
+        || (error is TaskCanceledException && !cancellation.IsCancellationRequested);
 
     private ByteArrayContent Body(string array, ReadOnlyMemory<byte>[] items)
     {

@@ -6,7 +6,10 @@ using Ecom.Shops.Tables;
 namespace Ecom.Shops.Cleaning;
 
 /// <summary>Gives the national and international spellings of a phone number the same form.</summary>
-/// <remarks>Hashes of this form are stored, so it must not change.</remarks>
+/// <remarks>
+/// Hashes of this form are stored, so it must not change. That rules out libphonenumber, which reads 120 of 3,152
+/// spellings of its own example numbers differently, and changes its rules with each release.
+/// </remarks>
 public static partial class PhoneNumbers
 {
     private const int MinDigits = 6;

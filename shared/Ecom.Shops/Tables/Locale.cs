@@ -1,37 +1,39 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Ecom.Shops.Tables;
 
 /// <summary>How the readers of a language and region write numbers, money and dates.</summary>
-/// <remarks>Services run with invariant globalization, so .NET itself knows no locales.</remarks>
-public sealed class Locale
+public sealed partial class Locale
 {
     private const string Space = "\u00a0";
 
-    private static readonly Dictionary<string, Locale> _known = EmbeddedTable
-        .Lines(typeof(Locale).Assembly, "locales.txt")
-        .Select(line => new Locale(line.Replace("_", Space, StringComparison.Ordinal).Split('|')))
-        .ToDictionary(locale => locale.Name, StringComparer.OrdinalIgnoreCase);
+    // Browsers name any tag, so only the known cultures may be created and kept.
+    private static readonly Lazy<Dictionary<string, Lazy<Locale>>> _known = new(() => CultureInfo
+        .GetCultures(CultureTypes.AllCultures)
+        .Where(culture => culture.Name is not ("" or "en"))
+        .ToDictionary(
+            culture => culture.Name,
+            culture => new Lazy<Locale>(
+                () => culture.NumberFormat.NumberDecimalSeparator is "." or "," ? new Locale(culture) : Default!),
+            StringComparer.OrdinalIgnoreCase));
 
     private static readonly AsyncLocal<Locale> _current = new();
 
-    private readonly string _money;
-    private readonly string _percent;
-
-    private Locale(string[] row)
+    private Locale(CultureInfo culture)
     {
-        (Name, _money, _percent) = (row[0], row[4], row[5]);
-        (DayPattern, DayAndMonthPattern, MonthPattern) = (row[6], row[7], row[8]);
-        Numbers = NumberFormatInfo.ReadOnly(new()
-        {
-            NumberGroupSeparator = row[1],
-            NumberDecimalSeparator = row[2],
-            NumberGroupSizes = [.. row[3].Select(size => size - '0')],
-        });
+        (Name, Numbers) = (culture.Name, (NumberFormatInfo)culture.NumberFormat.Clone());
+        Numbers.NegativeSign = "-";
+
+        // Months have names only in English, the language of the texts.
+        DayPattern = culture.TwoLetterISOLanguageName != "en" ? culture.DateTimeFormat.ShortDatePattern
+            : culture.DateTimeFormat.MonthDayPattern.StartsWith('M') ? "MMM d, yyyy"
+            : "d MMM yyyy";
+        (DayAndMonthPattern, MonthPattern) = (YearPart().Replace(DayPattern, ""), DayPart().Replace(DayPattern, ""));
     }
 
     /// <summary>British English. Use it for text that is stored, because its readers are not known.</summary>
-    public static Locale Default => _known["en"];
+    public static Locale Default { get; } = new(CultureInfo.GetCultureInfo("en-GB"));
 
     /// <summary>The locale of the person who made the current request.</summary>
     public static Locale Current
@@ -52,12 +54,17 @@ public sealed class Locale
 
     /// <summary>Returns the locale of a tag such as "de-CH", or else of its language, or else the default.</summary>
     public static Locale Find(string tag) =>
-        _known.GetValueOrDefault(tag) ?? _known.GetValueOrDefault(tag.Split('-')[0], Default);
+        (_known.Value.GetValueOrDefault(tag) ?? _known.Value.GetValueOrDefault(tag.Split('-')[0]))?.Value ?? Default;
 
     public string Number(double value, int digits = 0) => value.ToString($"N{digits}", Numbers);
 
     public string Percent(double share, string format = "0.#") =>
-        _percent.Replace("#", (100 * share).ToString(format, Numbers), StringComparison.Ordinal);
+        (Numbers.PercentPositivePattern, (100 * share).ToString(format, Numbers)) switch
+        {
+            (0, var number) => $"{number}{Space}%",
+            (1, var number) => $"{number}%",
+            (_, var number) => $"%{number}",
+        };
 
     public string Day(DateOnly day) => day.ToString(DayPattern, CultureInfo.InvariantCulture);
 
@@ -73,9 +80,17 @@ public sealed class Locale
     public string AddCurrency(string number, string currency)
     {
         var symbol = Currencies.GetSymbol(currency);
-        var codeTouchesNumber = symbol == currency && _money == "¤#";
-        return (codeTouchesNumber ? $"¤{Space}#" : _money)
-            .Replace("#", number, StringComparison.Ordinal)
-            .Replace("¤", symbol, StringComparison.Ordinal);
+        return Numbers.CurrencyPositivePattern switch
+        {
+            0 when symbol != currency => symbol + number,
+            0 or 2 => symbol + Space + number,
+            _ => number + Space + symbol,
+        };
     }
+
+    [GeneratedRegex("[^dM]*y+[^dM]*$|y+[^dM]*")]
+    private static partial Regex YearPart();
+
+    [GeneratedRegex("[^My]*d+[^My]*$|d+[^My]*")]
+    private static partial Regex DayPart();
 }

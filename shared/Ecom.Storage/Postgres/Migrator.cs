@@ -7,6 +7,7 @@ using Ecom.Hosting;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Npgsql;
+using Polly;
 
 namespace Ecom.Storage.Postgres;
 
@@ -19,27 +20,32 @@ namespace Ecom.Storage.Postgres;
 internal sealed partial class Migrator(
     Assembly migrations, NpgsqlDataSource database, ServiceIdentity identity, ILogger<Migrator> logger) : IHostedService
 {
-    private const int MaxAttempts = 12;
+    private const int MaxRetries = 11;
     private static readonly TimeSpan _noticeAfter = TimeSpan.FromSeconds(20);
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        for (var attempt = 1; ; attempt++)
+        var retry = new ResiliencePipelineBuilder().AddRetry(new()
         {
-            try
+            ShouldHandle = new PredicateBuilder().Handle<NpgsqlException>(error =>
+                PostgresFailure.IsTransient(error) && PostgresAddress.DescribeTlsFailure(error) is null),
+            MaxRetryAttempts = MaxRetries,
+            BackoffType = DelayBackoffType.Linear,
+            Delay = TimeSpan.FromSeconds(1),
+            MaxDelay = TimeSpan.FromSeconds(8),
+            OnRetry = failed =>
             {
-                await MigrateAsync(cancellationToken);
-                return;
-            }
-            catch (NpgsqlException error) when (PostgresAddress.DescribeTlsFailure(error) is { } reason)
-            {
-                throw new NpgsqlException($"{reason}. The command ecom doctor shows the details.", error);
-            }
-            catch (NpgsqlException error) when (PostgresFailure.IsTransient(error) && attempt < MaxAttempts)
-            {
-                LogWaiting(attempt, error.Message);
-                await Task.Delay(TimeSpan.FromSeconds(Math.Min(attempt, 8)), cancellationToken);
-            }
+                LogWaiting(failed.AttemptNumber + 1, failed.Outcome.Exception!.Message);
+                return default;
+            },
+        });
+        try
+        {
+            await retry.Build().ExecuteAsync(MigrateAsync, cancellationToken);
+        }
+        catch (NpgsqlException error) when (PostgresAddress.DescribeTlsFailure(error) is { } reason)
+        {
+            throw new NpgsqlException($"{reason}. The command ecom doctor shows the details.", error);
         }
     }
 
@@ -48,7 +54,7 @@ internal sealed partial class Migrator(
     /// <summary>Returns whether a script builds or drops indexes concurrently, which no transaction allows.</summary>
     internal static bool IsConcurrent(string script) => ConcurrentStatement().IsMatch(script);
 
-    private async Task MigrateAsync(CancellationToken cancellation)
+    private async ValueTask MigrateAsync(CancellationToken cancellation)
     {
         // A replica of the previous release must be able to start while the next release holds the lock.
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -61,11 +67,19 @@ internal sealed partial class Migrator(
         await using var locked = await LockAsync(connection, cancellation);
         foreach (var script in FindPending())
         {
-            for (var attempt = 1; !await TryApplyAsync(script, cancellation); attempt++)
+            var retry = new ResiliencePipelineBuilder<bool>().AddRetry(new()
             {
-                LogBlocked(script.Name, attempt);
-                await Task.Delay(TimeSpan.FromSeconds(Math.Min(attempt * attempt, 30)), cancellation);
-            }
+                ShouldHandle = new PredicateBuilder<bool>().HandleResult(false),
+                MaxRetryAttempts = int.MaxValue,
+                BackoffType = DelayBackoffType.Exponential,
+                MaxDelay = TimeSpan.FromSeconds(30),
+                OnRetry = failed =>
+                {
+                    LogBlocked(script.Name, failed.AttemptNumber + 1);
+                    return default;
+                },
+            });
+            await retry.Build().ExecuteAsync(async token => await TryApplyAsync(script, token), cancellation);
         }
     }
 

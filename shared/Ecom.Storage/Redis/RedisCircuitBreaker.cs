@@ -4,6 +4,7 @@ using StackExchange.Redis;
 namespace Ecom.Storage.Redis;
 
 /// <summary>Lets callers fail at once while Redis is down or hangs, instead of each waiting for a timeout.</summary>
+/// <remarks>Polly's breaker probes with a caller's request, which would make a payment wait in each pause.</remarks>
 public sealed class RedisCircuitBreaker(
     IConnectionMultiplexer redis, RedisEpoch epochs, IHostApplicationLifetime lifetime)
 {

@@ -34,7 +34,7 @@ public sealed class VisitReportTests(AnalyticsFixture analytics) : AnalyticsTest
         Assert.Equal([1, 1, 0, 0, 0], report.Previous!.Select(step => step.Visits));
         Assert.Equal(new FunnelStep("checkout", 2, 0.666667, 0.5), report.Steps[3]);
         Assert.Equal(("", 2), (Assert.Single(report.Rows).Key, report.Total));
-        Assert.Equal(["'=sale,1,0,1,0,1,0,1,0,0,0"], await ReadCsvAsync($"{Path}&filter=channel:email"));
+        Assert.Equal(["\"'=sale\",1,0,1,0,1,0,1,0,0,0"], await ReadCsvAsync($"{Path}&filter=channel:email"));
     }
 
     [Theory]
@@ -60,7 +60,7 @@ public sealed class VisitReportTests(AnalyticsFixture analytics) : AnalyticsTest
         {
             string[] all =
             [
-                "mug,2,0,1,1,1,12.50,GBP", "'=lid,1,1,0,0,0,0.00,GBP", "[email],1,,1,1,0,0.00,GBP",
+                "mug,2,0,1,1,1,12.50,GBP", "\"'=lid\",1,1,0,0,0,0.00,GBP", "[email],1,,1,1,0,0.00,GBP",
                 "cup,1,0,0,1,0,0.00,GBP",
             ];
             string[] mobile = [all[1], all[3], "mug,1,0,0,0,1,12.50,GBP"];

@@ -34,6 +34,6 @@ public sealed class TableTests(DemoShop shop)
         await Expect(tab.Row(brand).First).ToContainTextAsync("Mug 05");
         var lines = (await tab.DownloadAsync(tab.Button("Export CSV"))).TrimEnd().Split("\r\n");
         Assert.Equal(31, lines.Length);
-        Assert.StartsWith($"'=1+1 <b>bold</b>,{brand}-30,{brand},,30.5,", lines[1], StringComparison.Ordinal);
+        Assert.StartsWith($"\"'=1+1 <b>bold</b>\",{brand}-30,{brand},,30.5,", lines[1], StringComparison.Ordinal);
     }
 }

@@ -50,7 +50,7 @@ public sealed class ForecastListTests
         var forecasts = await ReadFileAsync(shop, "/v1/forecasts?format=csv");
         Assert.Equal(1 + 22, forecasts.Length);
         Assert.Equal(["product", "name", "category", "origin", "next28Days"], forecasts[0].Take(5));
-        Assert.Equal(["tea", "'=1+1", "'@home", "2026-11-20"], forecasts[1].Take(4));
+        Assert.Equal(["tea", "\"'=1+1\"", "\"'@home\"", "2026-11-20"], forecasts[1].Take(4));
         Assert.Equal(tea.Next28Days, Number(forecasts[1][4]), 0.001);
         Assert.Equal(tea.ReorderPoint, Number(forecasts[1][Array.IndexOf(forecasts[0], "reorderPoint")]), 0.001);
         Assert.Equal(1 + 2, (await ReadFileAsync(shop, "/v1/forecasts?format=csv&limit=2")).Length);
@@ -58,7 +58,7 @@ public sealed class ForecastListTests
 
         var demand = await ReadFileAsync(shop, "/v1/demand?by=category&category=@home&format=csv");
         Assert.Equal(["category", "products", "units"], demand[0].Take(3));
-        Assert.Equal(["'@home", "1"], demand[1].Take(2));
+        Assert.Equal(["\"'@home\"", "1"], demand[1].Take(2));
         Assert.Equal(tea.Next28Days, Number(demand[1][2]), 0.001);
         var days = await ReadFileAsync(shop, "/v1/demand?by=day&format=csv");
         Assert.Equal((1 + 28, "day", "2026-11-21"), (days.Length, days[0][0], days[1][0]));

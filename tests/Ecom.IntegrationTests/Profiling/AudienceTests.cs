@@ -80,7 +80,7 @@ public sealed class AudienceTests(Backends backends) : ProfilingFixture(backends
         Assert.Equal("consent", Assert.IsType<CustomerEnteredAudience>(Moves.Single()).Cause);
         var client = Service.CreateClient("read");
         var file = await client.GetStringAsync($"/v1/audiences/{audience}/export");
-        Assert.Contains("\r\n'=cmd,", file, StringComparison.Ordinal);
+        Assert.Contains("\r\n\"'=cmd\",", file, StringComparison.Ordinal);
         Assert.Contains(",\"Brest, \"\"F\"\"\",", file, StringComparison.Ordinal);
         var lines = await client.GetStringAsync($"/v1/audiences/{audience}/export?format=ndjson");
         Assert.Equal(2, lines.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);

@@ -49,7 +49,7 @@ public sealed class MatchedProductTests(Backends backends) : EventConditionFixtu
         Assert.Equal(("=Mug", 500, 2, "https://shop.example/mug"), (mug.Name, mug.Price, mug.Quantity, mug.Url));
         var file = await Service.CreateClient("admin").GetStringAsync($"/v1/audiences/{cart}/export");
         Assert.Contains(",matched1Id,matched1Name,matched1Price,matched1Url,", file);
-        Assert.Contains(",mug-s,'=Mug,5.00,https://shop.example/mug,,2,", file);
+        Assert.Contains(",mug-s,\"'=Mug\",5.00,https://shop.example/mug,,2,", file);
         await AssertMembersAsync(
             (templates["abandoned-checkout"].Condition, "ann cart:mug-s, bob cart:tea"),
             (templates["viewed-not-bought"].Condition, "bob viewed:tea viewed:mug-s"),

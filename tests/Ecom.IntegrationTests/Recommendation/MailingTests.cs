@@ -38,7 +38,7 @@ public sealed class MailingTests(Backends backends) : ProfilingFixture(backends)
             $"ann,personal,{id},b,\"'=Tee, grün\",4.00,GBP,https://shop.example/b?v=1&recommendation_id={id}#top,",
             csv[1]);
         Assert.Equal(
-            ["objector,general", "withdrew,no_consent", "silent,no_consent", "erased,erased", "'=new,no_consent"],
+            ["objector,general", "withdrew,no_consent", "silent,no_consent", "erased,erased", "\"'=new\",no_consent"],
             csv[2..].Select(line => string.Join(',', line.Split(',')[..2])));
         Assert.Equal("withdrew,no_consent,,,,,,,,,,", csv[3]);
 

@@ -21,7 +21,7 @@ public sealed class FormulaLayoutTests
 
     [Fact]
     public void The_default_rules_get_short_lines_and_keep_their_meaning() =>
-        Assert.All(GradedRules.All.SelectMany(one => new[] { one.Rule.When, one.Rule.Points }), text =>
+        Assert.All(DefaultRules.All.SelectMany(one => new[] { one.Rule.When, one.Rule.Points }), text =>
         {
             var lines = FormulaLayout.Indent(text!);
             Assert.All(lines.Split('\n'), line => Assert.InRange(line.Length, 1, 100));

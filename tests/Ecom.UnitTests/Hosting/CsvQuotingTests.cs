@@ -1,3 +1,4 @@
+using System.Text;
 using Ecom.Hosting.Http;
 using Ecom.Import.Reading;
 
@@ -12,7 +13,9 @@ public sealed class CsvQuotingTests
     [InlineData("plain text", "plain text")]
     public void Cells_with_any_common_separator_are_quoted(string cell, string expected)
     {
-        Assert.Equal(expected, CsvFile.FormatField(cell));
+        var file = CsvFile.Create("cells", [cell], ("text", text => text), ("number", _ => -2.50049));
+
+        Assert.Equal($"\ufefftext,number\r\n{expected},-2.5\r\n", Encoding.UTF8.GetString(file.FileContents.Span));
         Assert.Equal(expected, RejectedFile.Field(cell));
     }
 }

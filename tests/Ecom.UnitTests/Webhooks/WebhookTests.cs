@@ -22,15 +22,6 @@ public sealed class WebhookTests
         Assert.NotEqual(header, WebhookSignature.Compute(["new", "old"], at.AddSeconds(1), "{\"a\":1}"));
     }
 
-    [Fact]
-    public void The_standard_signature_matches_the_published_test_vector() => Assert.Equal(
-        "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
-        WebhookSignature.ComputeStandard(
-            ["whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"],
-            "msg_p5jXN8AQM9LWM0D4loKWxJek",
-            "1614265330",
-            """{"test": 2432232314}"""));
-
     [Theory]
     [InlineData(429, "120", 120)]
     [InlineData(503, "Thu, 01 Jan 2026 00:05:00 GMT", 300)]

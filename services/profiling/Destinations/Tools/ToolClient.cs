@@ -7,23 +7,32 @@ using System.Text.Json.Nodes;
 using Ecom.Api;
 using Ecom.Hosting.Http;
 using Ecom.Webhooks;
+using Polly;
 
 namespace Ecom.Profiling.Destinations.Tools;
 
 /// <summary>Sends requests to tools, within their rate limits and only to allowed addresses.</summary>
 internal sealed class ToolClient : IDisposable
 {
-    private const int MaxAttempts = 3;
     private static readonly TimeSpan _maxWait = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<(Guid, RateLimit), long> _lastRequests = [];
     private readonly DestinationCipher _cipher;
     private readonly TimeProvider _clock;
     private readonly HttpClient _http;
+    private readonly ResiliencePipeline<HttpResponseMessage> _retry;
 
     public ToolClient(WebhookOptions network, DestinationOptions options, DestinationCipher cipher, TimeProvider clock)
     {
         (_cipher, _clock) = (cipher, clock);
+        _retry = new ResiliencePipelineBuilder<HttpResponseMessage>().AddRetry(new()
+        {
+            ShouldHandle = new PredicateBuilder<HttpResponseMessage>()
+                .HandleResult(response => IsTransient(response) && !(GetRequestedDelay(response) > _maxWait)),
+            MaxRetryAttempts = 2,
+            Delay = TimeSpan.FromSeconds(1),
+            DelayGenerator = failed => new(GetRequestedDelay(failed.Outcome.Result!)),
+        }).Build();
         var handler = WebhookTarget.CreateHandler(network);
         handler.AutomaticDecompression = DecompressionMethods.All;
 
@@ -48,36 +57,30 @@ internal sealed class ToolClient : IDisposable
     public async Task<ToolResponse> SendAsync(
         Destination destination, ToolRequest request, CancellationToken cancellation)
     {
-        for (var attempt = request.IsSentOnce ? MaxAttempts : 1; ; attempt++)
+        using var response = await (request.IsSentOnce ? ResiliencePipeline<HttpResponseMessage>.Empty : _retry)
+            .ExecuteAsync(async token => await SendOnceAsync(destination, request, token), cancellation);
+        var (status, tool) = ((int)response.StatusCode, destination.ToolName);
+        if (status == 401 || (status == 403 && destination.IsWebhook))
         {
-            using var response = await SendOnceAsync(destination, request, cancellation);
-            var (status, tool) = ((int)response.StatusCode, destination.ToolName);
-            if (status == 401 || (status == 403 && destination.IsWebhook))
-            {
-                var hint = destination.Kind == Destination.Brevo ? ", or authorize this server's IP address" : "";
-                throw new ToolException($"{tool} rejected the API key ({status}). It is wrong or has been revoked. "
-                    + $"Replace the key{hint}. Nothing is sent until then.") { IsUnauthorized = true };
-            }
-
-            if (status is < 500 and not (408 or 429))
-            {
-                var body = ToolJson.Parse(await response.Content.ReadAsStringAsync(cancellation));
-                return new ToolResponse(tool, request.Action, status, body);
-            }
-
-            var delay = GetRequestedDelay(response);
-            if (attempt >= MaxAttempts || delay > _maxWait)
-            {
-                throw new ToolException(status == 429
-                    ? $"{tool} is limiting the rate of requests (429)."
-                    : $"{tool} failed to {request.Action} ({status}).") { RetryAfter = delay };
-            }
-
-            await Task.Delay(delay ?? TimeSpan.FromSeconds(attempt), cancellation);
+            var hint = destination.Kind == Destination.Brevo ? ", or authorize this server's IP address" : "";
+            throw new ToolException($"{tool} rejected the API key ({status}). It is wrong or has been revoked. "
+                + $"Replace the key{hint}. Nothing is sent until then.") { IsUnauthorized = true };
         }
+
+        if (IsTransient(response))
+        {
+            throw new ToolException(status == 429
+                ? $"{tool} is limiting the rate of requests (429)."
+                : $"{tool} failed to {request.Action} ({status}).") { RetryAfter = GetRequestedDelay(response) };
+        }
+
+        var body = ToolJson.Parse(await response.Content.ReadAsStringAsync(cancellation));
+        return new ToolResponse(tool, request.Action, status, body);
     }
 
     public void Dispose() => _http.Dispose();
+
+    private static bool IsTransient(HttpResponseMessage response) => (int)response.StatusCode is >= 500 or 408 or 429;
 
     private async Task<HttpResponseMessage> SendOnceAsync(
         Destination destination, ToolRequest request, CancellationToken cancellation)
