@@ -3,6 +3,7 @@ using Ecom.Analytics.Changes;
 using Ecom.Analytics.Customers;
 using Ecom.Analytics.Funnel;
 using Ecom.Analytics.Messages;
+using Ecom.Analytics.Migrations;
 using Ecom.Analytics.OrderLists;
 using Ecom.Analytics.Peers;
 using Ecom.Analytics.Privacy;

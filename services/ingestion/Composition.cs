@@ -18,6 +18,7 @@ using Ecom.Ingestion.Formats;
 using Ecom.Ingestion.Imports;
 using Ecom.Ingestion.Listing;
 using Ecom.Ingestion.Lookups;
+using Ecom.Ingestion.Migrations;
 using Ecom.Ingestion.Operations;
 using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.Privacy;

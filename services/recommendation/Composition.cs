@@ -15,6 +15,7 @@ using Ecom.Recommendation.Lists.Content;
 using Ecom.Recommendation.Lists.Popular;
 using Ecom.Recommendation.Mailings;
 using Ecom.Recommendation.Merchandising;
+using Ecom.Recommendation.Migrations;
 using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Placements;
 using Ecom.Recommendation.Previews;

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Ecom.Forecasting.Algorithms.Methods;
-using Ecom.Forecasting.Suppliers;
 using Ecom.Storage.Postgres;
 using Npgsql;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Ecom.Algorithms.Deep;
+using Ecom.Training.Deep;
 using Ecom.Training.Trainers.Recommenders;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;

@@ -5,7 +5,7 @@ namespace Ecom.Algorithms.Recommendation;
 /// <summary>Serves a variational autoencoder, which scores all items by reconstructing a history.</summary>
 /// <remarks>
 /// <para>Source: Liang et al., "Variational autoencoders for collaborative filtering", WWW 2018; encoder of Shenbin et
-/// al., "RecVAE", WSDM 2020. It is trained elsewhere (Ecom.Algorithms.Deep); this is the forward pass over its weights
+/// al., "RecVAE", WSDM 2020. The training service trains it; this is the forward pass over its weights
 /// in plain code, so that serving needs no library.</para>
 /// <para>x = history weights of length 1; h₁ = LN(swish(W₁x)), hₖ = LN(swish(Wₖhₖ₋₁ + h₁ + … + hₖ₋₁)); the mean of the
 /// latent vector is affine in the last of them, the scores are affine in the mean. Known, new and anonymous visitors

@@ -8,7 +8,7 @@ namespace Ecom.Algorithms.Recommendation;
 /// Source: He et al., "Neural collaborative filtering", WWW 2017 (NeuMF: an element-wise product alongside two layers).
 /// The user vector is not learned but computed from the history's items as Σ w a / ‖w‖, as in Xue et al., "Deep
 /// item-based collaborative filtering for top-N recommendation", TOIS 2019. New and anonymous visitors are therefore
-/// served like known ones, and events take effect immediately. Trained in Ecom.Algorithms.Deep.
+/// served like known ones, and events take effect immediately. The training service trains it.
 /// </para>
 /// <para>
 /// Cost per history: O(history · factors + items · (factors · width + width · second)), a few milliseconds for

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Security.Claims;
 using System.Security.Cryptography;
 using System.Text;
@@ -6,7 +5,6 @@ using Ecom.Cli.Services;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
-using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.DataProtection;
 using Xunit;
 using static Microsoft.Playwright.Assertions;

@@ -1,4 +1,4 @@
-using Ecom.Forecasting.Returns;
+using Ecom.Forecasting.Migrations;
 using Ecom.Forecasting.Sales;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.IntegrationTests.Orders;

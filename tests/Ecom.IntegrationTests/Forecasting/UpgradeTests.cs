@@ -148,9 +148,11 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
     {
         var result = DeployChanges.To
             .PostgresqlDatabase(connectionString)
-            .WithScriptsEmbeddedInAssembly(typeof(Migrator).Assembly, name => name.EndsWith(".sql"))
             .WithScriptsEmbeddedInAssembly(
-                typeof(ForecastingOptions).Assembly, name => name.EndsWith("001_forecasting.sql"))
+                typeof(Migrator).Assembly, name => name.EndsWith(".sql", StringComparison.Ordinal))
+            .WithScriptsEmbeddedInAssembly(
+                typeof(ForecastingOptions).Assembly,
+                name => name.EndsWith("001_forecasting.sql", StringComparison.Ordinal))
             .JournalToPostgresqlTable("forecasting", "schema_migrations")
             .WithVariablesDisabled()
             .Build()

@@ -1,6 +1,6 @@
 using Dapper;
 using Ecom.Contracts.Orders;
-using Ecom.Ingestion.Orders;
+using Ecom.Ingestion.Migrations;
 using Ecom.Ingestion.RawLog;
 using Ecom.Messaging;
 using Microsoft.Extensions.DependencyInjection;

@@ -5,7 +5,7 @@ using Ecom.Client;
 using Ecom.Hosting.Keys;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Events;
-using Ecom.Ingestion.Orders;
+using Ecom.Ingestion.Migrations;
 using Ecom.Ingestion.Retention;
 using Ecom.IntegrationTests.Connectors;
 using Ecom.IntegrationTests.Ingestion;

@@ -1,7 +1,7 @@
-using Ecom.Algorithms.Deep;
 using Ecom.Algorithms.Numerics;
 using Ecom.Algorithms.Recommendation;
 using Ecom.Algorithms.Recommendation.Tuning;
+using Ecom.Training.Deep;
 
 namespace Ecom.Lab.Evaluate;
 

@@ -94,8 +94,7 @@ public sealed partial class DependencyTests
     private static IEnumerable<string> Impure(IEnumerable<TypeUses> types) =>
         Seen(
             types.Where(type => type.Project != "Ecom.Algorithms.Trees"
-                && (type.Project is "Ecom.Rules" or "Ecom.Ledger" || type.Type.Split('.').Contains("Algorithms"))
-                && type.Type is not ("Ecom.Algorithms.Deep.TorchRuntime" or "Ecom.Algorithms.Deep.TorchDownload")),
+                && (type.Project is "Ecom.Rules" or "Ecom.Ledger" || type.Type.Split('.').Contains("Algorithms"))),
             _impure,
             "arrays and streams in, values out: input, output and clock belong to the caller.");
 

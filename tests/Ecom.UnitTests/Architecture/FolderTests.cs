@@ -24,23 +24,25 @@ public sealed class FolderTests
         [
             "CustomerTokens", "Products", "Cards", "Filters", "Placements", "Visitors", "Rules", "Lists", "Ratings",
             "Requests", "Responses", "Experiments", "Rollouts", "Refresh", "Settings", "Outcomes", "Serving",
-            "Merchandising", "Previews", "Mailings", "Behaviour", "Privacy", "Replay",
+            "Merchandising", "Previews", "Mailings", "Behaviour", "Privacy", "Replay", "Migrations",
         ],
         ["Ingestion"] =
         [
             "Cleaning", "Envelopes", "Vocabulary", "Lookups", "RawLog", "Products", "Customers", "Orders", "Undo",
             "Listing", "DataHealth", "Events", "Formats", "Imports", "Connectors", "Privacy", "Retention",
-            "Operations", "Restores", "Scripts",
+            "Operations", "Restores", "Scripts", "Migrations",
         ],
         ["Forecasting"] =
         [
             "Algorithms",
             "Api", "Sheets", "Runs", "Launches", "Bundles", "Sales", "Returns", "Events", "Suppliers", "Prices",
             "Forecasts", "Histories", "Seasons", "Variants", "Demand", "Evaluation", "Refresh", "Outlooks",
-            "PricePlans", "Purchasing", "Reorders", "BuyingPlans", "Pricing", "PriceTests", "Markdowns", "PlanFiles",
+            "PricePlans", "Purchasing", "Reorders", "BuyingPlans", "Advice", "PriceTests", "Markdowns", "Uploads",
+            "Migrations",
         ],
         ["FeatureStore"] = ["Events", "Features", "Customers", "Recovery", "TrainingSets"],
-        ["Training"] = ["Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring"],
+        ["Training"] =
+            ["Deep", "Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring"],
         ["Profiling"] =
         [
             "Algorithms",
@@ -51,6 +53,7 @@ public sealed class FolderTests
         [
             "Tables", "Peers", "Visits", "Customers", "Products", "Sales", "Messages", "Replay", "Stats", "OrderLists",
             "Funnel", "Searches", "ProductReports", "Changes", "Alerts", "Value", "Timeline", "Privacy",
+            "Migrations",
         ],
     };
 

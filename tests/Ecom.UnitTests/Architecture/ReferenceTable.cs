@@ -32,7 +32,6 @@ internal static class ReferenceTable
         ["Ecom.Features"] = ["Ecom.Contracts", "Ecom.Ledger", "Ecom.Algorithms"],
         ["Ecom.Algorithms"] = [],
         ["Ecom.Algorithms.Trees"] = ["Ecom.Algorithms"],
-        ["Ecom.Algorithms.Deep"] = ["Ecom.Algorithms"],
         ["Ecom.Rules"] = [],
         [Core] = ["Ecom.Algorithms", "Ecom.Api", "Ecom.Contracts", "Ecom.Rules", "Ecom.Shops"],
         ["Ecom.Shops"] = [],
@@ -47,7 +46,7 @@ internal static class ReferenceTable
         ["Ecom.Lab"] =
         [
             "Ecom.Cli", "Ecom.Client", "Ecom.Algorithms", "Ecom.Algorithms.Trees", "Ecom.Features",
-            "Ecom.Algorithms.Deep", "Ecom.Rules", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import", "Ecom.Forecasting",
+            "Ecom.Rules", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import", "Ecom.Forecasting",
             "Ecom.Profiling", "Ecom.Training", "Ecom.Api", Core,
         ],
     };
@@ -69,7 +68,7 @@ internal static class ReferenceTable
         {
             return _services.Contains(to) ? $"{from} may not use {to}: services talk by messages and HTTP."
                 : _allowedForServices.Contains(to)
-                    || (from, to) is ("Ecom.Training", "Ecom.Algorithms.Trees" or "Ecom.Algorithms.Deep")
+                    || (from, to) is ("Ecom.Training", "Ecom.Algorithms.Trees")
                         or ("Ecom.Training" or "Ecom.Recommendation", Core)
                         or ("Ecom.Forecasting", "Ecom.Algorithms.Trees") ? null
                 : $"{from} may not use {to}.";

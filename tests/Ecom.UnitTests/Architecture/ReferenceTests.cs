@@ -19,7 +19,6 @@ public sealed class ReferenceTests
 
     [Theory]
     [InlineData("services/fraud/Ecom.Fraud.csproj", "services/profiling/Ecom.Profiling.csproj")]
-    [InlineData("services/fraud/Ecom.Fraud.csproj", "shared/Ecom.Algorithms.Deep/Ecom.Algorithms.Deep.csproj")]
     [InlineData("services/fraud/Ecom.Fraud.csproj", "shared/Ecom.Algorithms.Trees/Ecom.Algorithms.Trees.csproj")]
     [InlineData("services/fraud/Ecom.Fraud.csproj", "deploy/cli/Ecom.Cli.csproj")]
     [InlineData("shared/Ecom.Contracts/Ecom.Contracts.csproj", "shared/Ecom.Features/Ecom.Features.csproj")]
@@ -36,7 +35,7 @@ public sealed class ReferenceTests
 
     [Theory]
     [InlineData("services/fraud/Ecom.Fraud.csproj", "shared/Ecom.Features/Ecom.Features.csproj")]
-    [InlineData("services/training/Ecom.Training.csproj", "shared/Ecom.Algorithms.Deep/Ecom.Algorithms.Deep.csproj")]
+    [InlineData("services/training/Ecom.Training.csproj", "shared/Ecom.Algorithms.Trees/Ecom.Algorithms.Trees.csproj")]
     [InlineData("tests/Ecom.UnitTests/Ecom.UnitTests.csproj", "services/fraud/Ecom.Fraud.csproj")]
     public void An_allowed_project_reference_passes(string from, string to)
     {

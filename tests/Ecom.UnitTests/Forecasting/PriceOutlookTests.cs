@@ -1,6 +1,6 @@
 using Ecom.Api.Forecasting;
+using Ecom.Forecasting.Advice;
 using Ecom.Forecasting.Prices;
-using Ecom.Forecasting.Pricing;
 
 namespace Ecom.UnitTests.Forecasting;
 

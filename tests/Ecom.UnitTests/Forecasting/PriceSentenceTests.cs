@@ -2,11 +2,11 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using CsCheck;
 using Ecom.Api.Forecasting;
+using Ecom.Forecasting.Advice;
 using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Markdowns;
 using Ecom.Forecasting.PriceTests;
-using Ecom.Forecasting.Pricing;
 using Ecom.Forecasting.Reorders;
 
 namespace Ecom.UnitTests.Forecasting;

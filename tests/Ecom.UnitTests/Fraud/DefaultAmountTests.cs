@@ -6,7 +6,6 @@ using Ecom.Fraud;
 using Ecom.Fraud.Alerts;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Replay;
-using Ecom.Fraud.Rules;
 using Ecom.Fraud.Scoring;
 
 namespace Ecom.UnitTests.Fraud;

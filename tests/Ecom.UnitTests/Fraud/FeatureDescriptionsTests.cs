@@ -37,7 +37,8 @@ public sealed class FeatureDescriptionsTests
                 var sentence = FeatureDescriptions.Sentence(feature, value, 2, "GBP");
                 var unnamed = $"{ReasonFormat.Capitalize(feature.Replace('_', ' '))}:";
                 Assert.True(
-                    sentence.EndsWith('.') && !sentence.Contains('_') && !sentence.StartsWith(unnamed),
+                    sentence.EndsWith('.') && !sentence.Contains('_')
+                        && !sentence.StartsWith(unnamed, StringComparison.Ordinal),
                     $"{feature} at {value}: {sentence}");
             }
         }

@@ -1,5 +1,5 @@
-using Ecom.Algorithms.Deep;
 using Ecom.Algorithms.Recommendation.Tuning;
+using Ecom.Training.Deep;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Trainers.Recommenders;

@@ -1,5 +1,5 @@
 using Ecom.Api.Forecasting;
-using Ecom.Forecasting.Pricing;
+using Ecom.Forecasting.Advice;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

@@ -1,9 +1,9 @@
 using Ecom.Api.Forecasting;
 using Ecom.Cli.Simulator;
+using Ecom.Forecasting.Advice;
 using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Prices.History;
-using Ecom.Forecasting.Pricing;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

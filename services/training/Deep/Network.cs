@@ -1,0 +1,116 @@
+using Ecom.Algorithms.Recommendation;
+using static TorchSharp.torch;
+
+namespace Ecom.Training.Deep;
+
+/// <summary>A network that is trained on one interaction matrix.</summary>
+internal abstract class Network : IDisposable
+{
+    /// <summary>Trains for one epoch, which is one or more passes over all histories.</summary>
+    public abstract void RunEpoch(CancellationToken cancellation);
+
+    /// <summary>Returns the users × items scores, which match the exported model's up to a constant per user.</summary>
+    public abstract Tensor Scores(ReadOnlySpan<int> users);
+
+    /// <summary>Returns the scores as an array.</summary>
+    public float[] GetScores(ReadOnlySpan<int> users)
+    {
+        using var scope = NewDisposeScope();
+        using var gradients = no_grad();
+        return DenseRows.ToArray(Scores(users));
+    }
+
+    /// <summary>Exports the trained weights as a recommender that does not need libtorch.</summary>
+    public abstract IRecommender Export(IReadOnlyList<string> itemIds);
+
+    /// <inheritdoc/>
+    public abstract void Dispose();
+
+    /// <summary>Returns shuffled batches of the users that have a history.</summary>
+    protected static IEnumerable<int[]> Batches(Interactions interactions, int size, Random random)
+    {
+        var users = Enumerable.Range(0, interactions.UserCount)
+            .Where(user => interactions.GetItems(user).Length > 0).ToArray();
+        random.Shuffle(users);
+        return users.Chunk(size);
+    }
+}
+
+/// <summary>How long a network is trained.</summary>
+/// <param name="Epochs">The maximum number of epochs, at least 1.</param>
+/// <param name="Patience">
+/// The number of epochs without validation improvement before training stops, at least 1.
+/// </param>
+/// <param name="ValidationShare">The fraction of each history to hold out; 0 trains for all epochs.</param>
+/// <param name="Seed">The random seed.</param>
+internal sealed record TrainingSchedule(int Epochs, int Patience, double ValidationShare, int Seed)
+{
+    // libtorch's random generator is process-wide, so concurrent fits would interfere.
+    private static readonly Lock _gate = new();
+
+    /// <summary>
+    /// Finds the best number of epochs by early stopping, then retrains on all data for that many epochs.
+    /// </summary>
+    /// <param name="create">Creates an untrained network for a matrix.</param>
+    /// <param name="interactions">Users × items.</param>
+    /// <param name="itemIds">Id of each item.</param>
+    /// <param name="progress">Called with the completed fraction and the stage.</param>
+    /// <param name="cancellation">Cancels training between steps.</param>
+    public IRecommender Fit(
+        Func<Interactions, Network> create,
+        Interactions interactions,
+        IReadOnlyList<string> itemIds,
+        Action<double, string>? progress,
+        CancellationToken cancellation)
+    {
+        lock (_gate)
+        {
+            var validates = ValidationShare > 0 && interactions.ItemCount > 1;
+            var epochs = validates ? BestEpoch(create, interactions, progress, cancellation) : Epochs;
+            var begin = validates ? 0.5 : 0;
+            random.manual_seed(Seed);
+            using var network = create(interactions);
+            for (var epoch = 1; epoch <= epochs; epoch++)
+            {
+                progress?.Invoke(
+                    begin + ((1 - begin) * (epoch - 1) / epochs), $"epoch {epoch} of {epochs} on everything");
+                network.RunEpoch(cancellation);
+            }
+
+            return network.Export(itemIds);
+        }
+    }
+
+    private int BestEpoch(
+        Func<Interactions, Network> create,
+        Interactions interactions,
+        Action<double, string>? progress,
+        CancellationToken cancellation)
+    {
+        var held = HeldOut.Split(interactions, ValidationShare, Seed);
+        if (held.Users.Length == 0)
+        {
+            return Epochs;
+        }
+
+        random.manual_seed(Seed);
+        using var network = create(held.Training);
+        var (best, bestEpoch) = (-1.0, 1);
+        for (var epoch = 1; epoch <= Epochs && epoch - bestEpoch < Patience; epoch++)
+        {
+            network.RunEpoch(cancellation);
+            var ndcg = held.Ndcg(network, cancellation);
+            if (ndcg > best)
+            {
+                (best, bestEpoch) = (ndcg, epoch);
+            }
+
+            progress?.Invoke(
+                0.5 * epoch / Epochs,
+                FormattableString.Invariant(
+                    $"epoch {epoch}: validation ndcg@{HeldOut.Cutoff} {ndcg:F4}, best {best:F4} at {bestEpoch}"));
+        }
+
+        return bestEpoch;
+    }
+}
