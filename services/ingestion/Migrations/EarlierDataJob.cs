@@ -1,5 +1,4 @@
 using Ecom.Ingestion.Events;
-using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.Retention;
 using Ecom.Storage.Jobs;
 

@@ -1,11 +1,7 @@
-using System.Security.Claims;
-using System.Security.Cryptography;
-using System.Text;
 using Ecom.Cli.Services;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
-using Microsoft.AspNetCore.DataProtection;
 using Xunit;
 using static Microsoft.Playwright.Assertions;
 
