@@ -194,7 +194,9 @@ internal sealed class CustomerHistoryWriter
 
     private static void AddRefunds(NpgsqlBatch batch, OrderRefunded[] refunds, ErasedSet erased)
     {
+        // A stored refund that does not name its order would count again beside the complete one.
         const string Sql = $"""
+            with replaced as (delete from refunds where refund_id = any($1) and order_id is null)
             insert into refunds (
                 refund_id, customer_id, anonymous_id, order_id, amount, products, quantities, amounts, refunded_at,
                 net_sales)

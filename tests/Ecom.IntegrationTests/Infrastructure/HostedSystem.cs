@@ -107,11 +107,14 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
     public Task SettleAsync() => Quiet.SettleAsync([.. _hosts.Values, .. _replicas]);
 
     /// <summary>Asserts that <c>./ecom verify --all</c> finds no difference at its first attempt.</summary>
-    public async Task AssertRecountAsync()
+    /// <param name="except">The beginnings of differences that are expected.</param>
+    public async Task AssertRecountAsync(params string[] except)
     {
         var verification = new Verification(instance, TimeProvider.System) { RecheckTimeout = TimeSpan.Zero };
         var result = await verification.RunAsync(sample: null, _ => { }, default);
-        Assert.True(result is { Compared: > 0, Differences.Count: 0 }, string.Join('\n', result.Differences));
+        string[] differences = [.. result.Differences.Select(one => $"{one}")
+            .Where(one => !except.Any(start => one.StartsWith(start, StringComparison.Ordinal)))];
+        Assert.True(result.Compared > 0 && differences is [], string.Join('\n', differences));
     }
 
     public async Task RestartAsync(string service, Func<Task>? whileDown = null)
