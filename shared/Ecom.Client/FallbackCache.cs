@@ -8,7 +8,7 @@ internal sealed class FallbackCache(EcomClientOptions settings, TimeProvider clo
 
     private static readonly RecommendationReason _popular = new() { Code = "popular", Text = "Popular right now" };
 
-    // Direct-mapped by request path. Entries are immutable.
+    // Direct-mapped by request path, because a full MemoryCache refuses the newest entry. Entries are immutable.
     private readonly Entry?[] _last = new Entry?[settings.FallbackCacheSize];
     private readonly Entry?[] _recent = new Entry?[Math.Min(RecentResponses, settings.FallbackCacheSize)];
     private int _next = -1;
