@@ -1,3 +1,4 @@
+using Ecom.Api;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;

@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.RegularExpressions;
+using Ecom.Api;
 using Ecom.Hosting.Settings;
 using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Vocabulary;

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Ecom.Api.Profiling;
 
 namespace Ecom.Client;
 
@@ -11,9 +12,9 @@ public sealed partial class CustomerClient
             HttpMethod.Get, "v1/audiences/templates", null, cancellation);
 
     /// <summary>Counts the customers who match a condition and have consented to the purpose.</summary>
-    public Task<AudiencePreview> PreviewAudienceAsync(
+    public Task<AudiencePreviewResponse> PreviewAudienceAsync(
         string purpose, string condition, CancellationToken cancellation = default) =>
-        _requests.SendAsync<AudiencePreview>(
+        _requests.SendAsync<AudiencePreviewResponse>(
             HttpMethod.Post, "v1/audiences/preview", new { purpose, condition }, cancellation);
 
     /// <summary>Creates an audience. Its members are complete once <see cref="Audience.FilledAt"/> is set.</summary>
@@ -47,7 +48,7 @@ public sealed partial class CustomerClient
     {
         for (var cursor = ""; cursor is not null;)
         {
-            var page = await _requests.SendAsync<ItemPage<T>>(
+            var page = await _requests.SendAsync<Page<T>>(
                 HttpMethod.Get, $"{path}?limit=1000&cursor={Uri.EscapeDataString(cursor)}", null, cancellation);
             foreach (var item in page.Items)
             {
@@ -57,6 +58,4 @@ public sealed partial class CustomerClient
             cursor = page.Next;
         }
     }
-
-    private sealed record ItemPage<T>(IReadOnlyList<T> Items, string? Next);
 }

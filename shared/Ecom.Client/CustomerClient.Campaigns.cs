@@ -1,12 +1,14 @@
+using Ecom.Api.Profiling;
+
 namespace Ecom.Client;
 
 // Changing a campaign needs the marketing scope.
 public sealed partial class CustomerClient
 {
     /// <summary>Checks whether an audience is large enough to show a campaign's effect.</summary>
-    public Task<CampaignSizeCheck> PreviewCampaignAsync(
+    public Task<SizeCheck> PreviewCampaignAsync(
         CampaignRequest request, CancellationToken cancellation = default) =>
-        _requests.SendAsync<CampaignSizeCheck>(HttpMethod.Post, "v1/campaigns/preview", request, cancellation);
+        _requests.SendAsync<SizeCheck>(HttpMethod.Post, "v1/campaigns/preview", request, cancellation);
 
     /// <summary>Creates a campaign. Its members can be listed once <see cref="Campaign.FilledAt"/> is set.</summary>
     public Task<Campaign> CreateCampaignAsync(CampaignRequest request, CancellationToken cancellation = default) =>

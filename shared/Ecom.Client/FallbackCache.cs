@@ -1,3 +1,5 @@
+using Ecom.Api.Recommendation;
+
 namespace Ecom.Client;
 
 /// <summary>A bounded, thread-safe cache of responses, used when the platform is unavailable.</summary>

@@ -1,18 +1,12 @@
 using System.Net;
 using System.Net.Http.Json;
-using System.Text.Json;
-using System.Text.Json.Serialization;
+using Ecom.Api;
 
 namespace Ecom.Client;
 
 /// <summary>Sends JSON requests for callers that are not latency-sensitive.</summary>
 internal sealed class JsonRequests(HttpClient http)
 {
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
-    {
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    };
-
     /// <summary>Marks a request that is not idempotent and must not be retried.</summary>
     public static HttpRequestOptionsKey<bool> Once { get; } = new("Ecom.Once");
 
@@ -36,7 +30,7 @@ internal sealed class JsonRequests(HttpClient http)
     {
         using var request = new HttpRequestMessage(method, path)
         {
-            Content = body is null ? null : JsonContent.Create(body, options: _json),
+            Content = body is null ? null : JsonContent.Create(body, options: ApiJson.Options),
         };
         request.Options.Set(Once, once);
         HttpResponseMessage response;
@@ -52,7 +46,8 @@ internal sealed class JsonRequests(HttpClient http)
         using (response)
         {
             return response.StatusCode == HttpStatusCode.NoContent ? default!
-                : response.IsSuccessStatusCode ? (await response.Content.ReadFromJsonAsync<T>(_json, cancellation))!
+                : response.IsSuccessStatusCode
+                    ? (await response.Content.ReadFromJsonAsync<T>(ApiJson.Options, cancellation))!
                 : throw await EcomRequestException.FromResponseAsync(response, cancellation);
         }
     }

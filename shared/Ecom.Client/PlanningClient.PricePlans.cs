@@ -1,3 +1,5 @@
+using Ecom.Api.Forecasting;
+
 namespace Ecom.Client;
 
 // The prices of price tests and markdowns, which the shop must charge.
@@ -13,6 +15,3 @@ public sealed partial class PlanningClient
         Guid markdownId, CancellationToken cancellation = default) =>
         ReadPagesAsync<ScheduledPrice>($"v1/markdowns/{markdownId}/prices", [], cancellation);
 }
-
-/// <summary>A price to charge from a day on. Amounts are in minor units of the base currency.</summary>
-public sealed record ScheduledPrice(string ProductId, DateOnly FirstDay, long Price, long RegularPrice);

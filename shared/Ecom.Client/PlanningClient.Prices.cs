@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 
 namespace Ecom.Client;
 

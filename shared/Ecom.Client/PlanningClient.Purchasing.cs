@@ -1,3 +1,5 @@
+using Ecom.Api.Forecasting;
+
 namespace Ecom.Client;
 
 // Whole purchase orders and the buying plan.

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 
 namespace Ecom.Client;
 
@@ -6,30 +7,27 @@ namespace Ecom.Client;
 public sealed partial class PlanningClient
 {
     /// <summary>Lists all suppliers, ordered by id.</summary>
-    public IAsyncEnumerable<ShopSupplier> GetSuppliersAsync(CancellationToken cancellation = default) =>
-        ReadPagesAsync<ShopSupplier>("v1/suppliers", [], cancellation);
+    public IAsyncEnumerable<Supplier> GetSuppliersAsync(CancellationToken cancellation = default) =>
+        ReadPagesAsync<Supplier>("v1/suppliers", [], cancellation);
 
     /// <summary>Replaces a supplier's terms. They apply to its products unless a product overrides them.</summary>
-    public Task<ShopSupplier> SetSupplierAsync(
-        string supplierId, SupplierTerms terms, CancellationToken cancellation = default) =>
-        _requests.SendAsync<ShopSupplier>(
+    public Task<Supplier> SetSupplierAsync(
+        string supplierId, SupplierRequest terms, CancellationToken cancellation = default) =>
+        _requests.SendAsync<Supplier>(
             HttpMethod.Put, $"v1/suppliers/{Uri.EscapeDataString(supplierId)}", terms, cancellation);
 
     /// <summary>Lists the cost of due orders by supplier, highest value first.</summary>
-    public IAsyncEnumerable<DueWithSupplier> GetDueBySupplierAsync(CancellationToken cancellation = default) =>
-        ReadPagesAsync<DueWithSupplier>("v1/reorder-proposals/by-supplier", [], cancellation);
+    public IAsyncEnumerable<SupplierTotal> GetDueBySupplierAsync(CancellationToken cancellation = default) =>
+        ReadPagesAsync<SupplierTotal>("v1/reorder-proposals/by-supplier", [], cancellation);
 
     /// <summary>Gets a product's supply terms, including those inherited from its supplier and the settings.</summary>
-    public Task<ProductSupply> GetSupplyAsync(string productId, CancellationToken cancellation = default) =>
-        _requests.SendAsync<ProductSupply>(HttpMethod.Get, Path(productId, "supply"), null, cancellation);
+    public Task<SupplyResponse> GetSupplyAsync(string productId, CancellationToken cancellation = default) =>
+        _requests.SendAsync<SupplyResponse>(HttpMethod.Get, Path(productId, "supply"), null, cancellation);
 
     /// <summary>Replaces a product's supply terms and returns the effective terms.</summary>
-    /// <remarks>
-    /// Send only the product's own terms. Terms returned by the platform include those inherited from the supplier.
-    /// </remarks>
-    public Task<ProductSupply> SetSupplyAsync(
-        string productId, ProductSupply supply, CancellationToken cancellation = default) =>
-        _requests.SendAsync<ProductSupply>(HttpMethod.Put, Path(productId, "supply"), supply, cancellation);
+    public Task<SupplyResponse> SetSupplyAsync(
+        string productId, SupplyRequest supply, CancellationToken cancellation = default) =>
+        _requests.SendAsync<SupplyResponse>(HttpMethod.Put, Path(productId, "supply"), supply, cancellation);
 
     /// <summary>Stops or resumes the reorder proposals of products and groups. Their supply terms stay.</summary>
     /// <param name="ids">Up to 2,000 ids of products or groups. A group's choice replaces its variants' own.</param>

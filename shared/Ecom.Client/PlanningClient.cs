@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 
 namespace Ecom.Client;
 
@@ -20,8 +21,8 @@ public sealed partial class PlanningClient(HttpClient http)
     private readonly JsonRequests _requests = new(http);
 
     /// <summary>Gets a product's daily sales forecast.</summary>
-    public Task<ProductForecast> GetForecastAsync(string productId, CancellationToken cancellation = default) =>
-        _requests.SendAsync<ProductForecast>(HttpMethod.Get, Path(productId, "forecast"), null, cancellation);
+    public Task<ForecastResponse> GetForecastAsync(string productId, CancellationToken cancellation = default) =>
+        _requests.SendAsync<ForecastResponse>(HttpMethod.Get, Path(productId, "forecast"), null, cancellation);
 
     /// <summary>Lists the reorder proposals that are due now.</summary>
     /// <param name="supplier">The supplier to filter by; null for all.</param>
@@ -44,49 +45,50 @@ public sealed partial class PlanningClient(HttpClient http)
 
     /// <summary>Creates or replaces a past or planned promotion.</summary>
     public Task SetPromotionAsync(
-        string promotionId, PlannedPromotion promotion, CancellationToken cancellation = default) =>
+        string promotionId, PromotionRequest promotion, CancellationToken cancellation = default) =>
         _requests.SendAsync<JsonElement>(
             HttpMethod.Put, $"v1/promotions/{Uri.EscapeDataString(promotionId)}", promotion, cancellation);
 
     /// <summary>Evaluates a different price, promotion, stock level or lead time without changing anything.</summary>
-    public Task<WhatIfAnswer> AskWhatIfAsync(
-        string productId, PlanChange change, CancellationToken cancellation = default) =>
-        _requests.SendAsync<WhatIfAnswer>(HttpMethod.Post, Path(productId, "what-if"), change, cancellation);
+    public Task<WhatIfResponse> AskWhatIfAsync(
+        string productId, PriceChangeRequest change, CancellationToken cancellation = default) =>
+        _requests.SendAsync<WhatIfResponse>(HttpMethod.Post, Path(productId, "what-if"), change, cancellation);
 
     /// <summary>Creates or replaces a past or planned calendar event.</summary>
-    public Task<CalendarEvent> SetEventAsync(
-        string eventId, PlannedEvent planned, CancellationToken cancellation = default) =>
-        _requests.SendAsync<CalendarEvent>(
+    public Task<SalesEvent> SetEventAsync(
+        string eventId, EventRequest planned, CancellationToken cancellation = default) =>
+        _requests.SendAsync<SalesEvent>(
             HttpMethod.Put, $"v1/events/{Uri.EscapeDataString(eventId)}", planned, cancellation);
 
     /// <summary>Lists calendar events, ordered by their first day.</summary>
     /// <param name="from">Excludes events that ended before this day; null for all.</param>
     /// <param name="cancellation">Cancels the request.</param>
-    public IAsyncEnumerable<CalendarEvent> GetEventsAsync(
+    public IAsyncEnumerable<SalesEvent> GetEventsAsync(
         DateOnly? from = null, CancellationToken cancellation = default) =>
-        ReadPagesAsync<CalendarEvent>("v1/events", [("from", from)], cancellation);
+        ReadPagesAsync<SalesEvent>("v1/events", [("from", from)], cancellation);
 
-    /// <summary>Schedules a list price, replacing any price that starts on the same day.</summary>
-    public Task PlanPriceAsync(string productId, PlannedPrice price, CancellationToken cancellation = default) =>
+    /// <summary>Schedules a list price in minor units, replacing any price that starts on the same day.</summary>
+    public Task PlanPriceAsync(
+        string productId, DateOnly firstDay, long price, CancellationToken cancellation = default) =>
         _requests.SendAsync<JsonElement>(
-            HttpMethod.Put, Path(productId, $"prices/{Text(price.FirstDay)}"), new { price.Price }, cancellation);
+            HttpMethod.Put, Path(productId, $"prices/{Text(firstDay)}"), new { price }, cancellation);
 
     /// <summary>Gets a product's scheduled list prices, ordered by their first day.</summary>
     public async Task<IReadOnlyList<PlannedPrice>> GetPlannedPricesAsync(
         string productId, CancellationToken cancellation = default) =>
-        (await _requests.SendAsync<Prices>(HttpMethod.Get, Path(productId, "prices?days=1"), null, cancellation))
-            .Planned;
+        (await _requests.SendAsync<PricesResponse>(
+            HttpMethod.Get, Path(productId, "prices?days=1"), null, cancellation)).Planned;
 
     /// <summary>Corrects the forecast for a range of days. Fails if any of them already has a correction.</summary>
     /// <remarks>This request is not retried. If there is no response, check the product's corrections.</remarks>
-    public Task<ForecastCorrection> CorrectAsync(
-        string productId, NewCorrection correction, CancellationToken cancellation = default) =>
-        _requests.PostOnceAsync<ForecastCorrection>(Path(productId, "corrections"), correction, cancellation);
+    public Task<Correction> CorrectAsync(
+        string productId, CorrectionRequest correction, CancellationToken cancellation = default) =>
+        _requests.PostOnceAsync<Correction>(Path(productId, "corrections"), correction, cancellation);
 
     /// <summary>Lists the corrections of one product, or of all products if none is given, newest first.</summary>
-    public IAsyncEnumerable<ForecastCorrection> GetCorrectionsAsync(
+    public IAsyncEnumerable<Correction> GetCorrectionsAsync(
         string? productId = null, CancellationToken cancellation = default) =>
-        ReadPagesAsync<ForecastCorrection>("v1/corrections", [("productId", productId)], cancellation);
+        ReadPagesAsync<Correction>("v1/corrections", [("productId", productId)], cancellation);
 
     /// <summary>Lists the accuracy of earlier forecasts.</summary>
     /// <param name="by">
@@ -94,9 +96,9 @@ public sealed partial class PlanningClient(HttpClient http)
     /// </param>
     /// <param name="days">The number of past days whose forecasts are included.</param>
     /// <param name="cancellation">Cancels the request.</param>
-    public IAsyncEnumerable<ForecastAccuracy> GetAccuracyAsync(
+    public IAsyncEnumerable<Accuracy> GetAccuracyAsync(
         string by = "shop", int days = 90, CancellationToken cancellation = default) =>
-        ReadPagesAsync<ForecastAccuracy>("v1/accuracy", [("by", by), ("days", days)], cancellation);
+        ReadPagesAsync<Accuracy>("v1/accuracy", [("by", by), ("days", days)], cancellation);
 
     private async IAsyncEnumerable<T> ReadPagesAsync<T>(
         string path, (string Name, object? Value)[] filters, [EnumeratorCancellation] CancellationToken cancellation)
@@ -126,6 +128,4 @@ public sealed partial class PlanningClient(HttpClient http)
 
     private static string Path(string productId, string what) =>
         $"v1/products/{Uri.EscapeDataString(productId)}/{what}";
-
-    private sealed record Prices(IReadOnlyList<PlannedPrice> Planned);
 }

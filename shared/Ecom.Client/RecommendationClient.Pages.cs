@@ -1,3 +1,5 @@
+using Ecom.Api.Recommendation;
+
 namespace Ecom.Client;
 
 /// <content>The requests for a whole page: several placements, or the order of the shop's own list.</content>

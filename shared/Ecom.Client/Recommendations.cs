@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Ecom.Api.Recommendation;
 
 namespace Ecom.Client;
 
@@ -80,26 +81,6 @@ public sealed record Recommendations
     [JsonIgnore]
     public TimeSpan Age { get; init; }
 }
-
-/// <summary>The error that a placement of a batch would have had as a request of its own.</summary>
-/// <param name="Status">The HTTP status, or 0 if the platform did not respond.</param>
-/// <param name="Title">A summary.</param>
-/// <param name="Detail">An explanation, if there is one.</param>
-/// <param name="Errors">The messages for each invalid parameter, if there are any.</param>
-public sealed record PlacementError(
-    int Status, string? Title, string? Detail = null, IReadOnlyDictionary<string, string[]>? Errors = null);
-
-/// <summary>A mistake in a filter expression.</summary>
-/// <param name="Code">A stable code.</param>
-/// <param name="Message">An explanation.</param>
-/// <param name="Line">The line, starting at 1.</param>
-/// <param name="Column">The column, starting at 1.</param>
-public sealed record FilterError(string Code, string Message, int Line, int Column);
-
-/// <summary>A product's price.</summary>
-/// <param name="Amount">The amount in minor units, such as cents.</param>
-/// <param name="Currency">The ISO 4217 code.</param>
-public sealed record ProductPrice(long Amount, string Currency);
 
 /// <summary>The origin of a response.</summary>
 public enum AnswerOrigin

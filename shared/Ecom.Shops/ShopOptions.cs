@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Ecom.Api;
+using Ecom.Api.Ingestion;
 using Ecom.Shops.Tables;
 using Microsoft.Extensions.Options;
 
@@ -11,9 +13,6 @@ public sealed partial class ShopOptions
 {
     /// <summary>Name of the section.</summary>
     public const string Section = "Shop";
-
-    /// <summary>The currency of a shop that has not chosen one.</summary>
-    public const string DefaultCurrency = "GBP";
 
     private const int MaxNameLength = 100;
     private const int MaxEvents = 20;
@@ -40,7 +39,7 @@ public sealed partial class ShopOptions
     /// <summary>
     /// The ISO 4217 code of the currency that all amounts are converted to. The first choice corrects earlier amounts.
     /// </summary>
-    public string BaseCurrency { get; set; } = DefaultCurrency;
+    public string BaseCurrency { get; set; } = ShopDescription.DefaultCurrency;
 
     /// <summary>Whether someone has set the currency, so that it is not only the default.</summary>
     public bool IsCurrencyChosen => _isCurrencyChosen;
@@ -170,17 +169,4 @@ public sealed partial class ShopOptions
                     $"Shop:{problem.Field} (in the environment: Shop__{problem.Field}): {problem.Problem}"))
                 : ValidateOptionsResult.Success;
     }
-}
-
-/// <summary>An exchange rate to the base currency.</summary>
-public sealed class CurrencyRate
-{
-    /// <summary>ISO 4217 code.</summary>
-    public string Currency { get; init; } = "";
-
-    /// <summary>The first day (UTC) on which the rate applies. By default it applies from the beginning.</summary>
-    public DateOnly From { get; init; } = DateOnly.MinValue;
-
-    /// <summary>Units of the base currency for one unit of this one.</summary>
-    public decimal Rate { get; init; }
 }

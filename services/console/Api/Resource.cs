@@ -3,6 +3,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Ecom.Api;
 using Ecom.Hosting.Http;
 
 namespace Ecom.Console.Api;
@@ -13,12 +14,7 @@ namespace Ecom.Console.Api;
 /// </summary>
 public sealed record Resource(ServiceApi Api, string Service, string Path)
 {
-    public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web)
-    {
-        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-        Converters = { new JsonStringEnumConverter() },
-        TypeInfoResolver = new DefaultJsonTypeInfoResolver().WithAddedModifier(AllowOtherFields),
-    };
+    public static JsonSerializerOptions Json => ApiJson.Options;
 
     /// <summary>The reason that goes into the audit record.</summary>
     public string? Reason { get; init; }
@@ -125,15 +121,6 @@ public sealed record Resource(ServiceApi Api, string Service, string Path)
 
     internal static HttpContent? ToContent(object? body) =>
         body as HttpContent ?? (body is null ? null : JsonContent.Create(body, body.GetType(), options: Json));
-
-    // During a rolling upgrade, a service may have more or fewer fields than the console.
-    private static void AllowOtherFields(JsonTypeInfo type)
-    {
-        foreach (var property in type.Properties)
-        {
-            (property.IsRequired, type.UnmappedMemberHandling) = (false, JsonUnmappedMemberHandling.Skip);
-        }
-    }
 
     private static async Task<T> ReadAsync<T>(HttpResponseMessage response)
     {

@@ -1,3 +1,4 @@
+using Ecom.Api;
 using Ecom.Console.Api;
 using Ecom.Console.Sessions;
 using Ecom.Shops.Privacy;

@@ -57,8 +57,8 @@ internal static class PromotionEndpoints
     private static async Task<Results<Ok<PromotionEffect>, ValidationProblem>> PreviewPromotion(
         PromotionRequest sent, PromotionEffectReader effects, CancellationToken cancellation) =>
         sent.Validate("") is var (field, problem) ? ApiErrors.Invalid(field, problem)
-        : sent.Discount > PriceChangeRequest.MaxDiscount
-            ? ApiErrors.Invalid("discount", $"An estimate is possible up to {PriceChangeRequest.MaxDiscount:0%}.")
+        : sent.Discount > PriceChangeRequests.MaxDiscount
+            ? ApiErrors.Invalid("discount", $"An estimate is possible up to {PriceChangeRequests.MaxDiscount:0%}.")
         : TypedResults.Ok(await effects.ReadAsync(sent.ToPromotion("", "", default), cancellation));
 
     private static async Task<Results<Ok<Promotion>, ValidationProblem>> PutPromotion(
@@ -100,55 +100,34 @@ internal static class PromotionEndpoints
     }
 }
 
-/// <summary>A request to add or replace a promotion.</summary>
-/// <example>
-/// {"name": "Black Friday", "discount": 0.2, "firstDay": "2030-11-29", "lastDay": "2030-12-02", "products": ["mug"]}
-/// </example>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record PromotionRequest
+/// <summary>Checks a request, and makes its promotion.</summary>
+internal static class PromotionRequests
 {
     private const int MaxIdLength = 100;
     private const int MaxProducts = 10_000;
     private const int MaxDays = 366;
 
-    /// <summary>The display name. The default is the ID.</summary>
-    public string? Name { get; init; }
-
-    /// <summary>The discount as a share of the list price: 0.2 is 20 %.</summary>
-    public required double Discount { get; init; }
-
-    /// <summary>First day, in the shop's time zone.</summary>
-    public required DateOnly FirstDay { get; init; }
-
-    /// <summary>Last day, inclusive.</summary>
-    public required DateOnly LastDay { get; init; }
-
-    /// <summary>The category that the promotion applies to, including subcategories.</summary>
-    public string? Category { get; init; }
-
-    /// <summary>The products that the promotion applies to.</summary>
-    public string[]? Products { get; init; }
-
     /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
-    public FieldErrors? Validate(string promotionId) =>
+    public static FieldErrors? Validate(this PromotionRequest sent, string promotionId) =>
         promotionId.Length > MaxIdLength ? ("promotionId", $"At most {MaxIdLength} characters.")
-        : Name is { Length: 0 or > MaxIdLength } ? ("name", $"1 to {MaxIdLength} characters.")
-        : Discount is not (> 0 and < 1) ? ("discount", "A share of the price: 0.2 is 20 %.")
-        : LastDay.DayNumber - FirstDay.DayNumber is < 0 or >= MaxDays
+        : sent.Name is { Length: 0 or > MaxIdLength } ? ("name", $"1 to {MaxIdLength} characters.")
+        : sent.Discount is not (> 0 and < 1) ? ("discount", "A share of the price: 0.2 is 20 %.")
+        : sent.LastDay.DayNumber - sent.FirstDay.DayNumber is < 0 or >= MaxDays
             ? ("lastDay", $"1 to {MaxDays} days, not before the first.")
-        : Products is { Length: 0 or > MaxProducts } ? ("products", $"1 to {MaxProducts}, or leave it out.")
-        : Products is not null && Category is not null ? ("products", "Either products or a category.")
+        : sent.Products is { Length: 0 or > MaxProducts } ? ("products", $"1 to {MaxProducts}, or leave it out.")
+        : sent.Products is not null && sent.Category is not null ? ("products", "Either products or a category.")
         : null;
 
-    public Promotion ToPromotion(string promotionId, string by, DateTimeOffset at) => new()
+    public static Promotion ToPromotion(
+        this PromotionRequest sent, string promotionId, string by, DateTimeOffset at) => new()
     {
         PromotionId = promotionId,
-        Name = Name ?? promotionId,
-        Category = CategoryPath.CleanFilter(Category),
-        Products = Products?.Distinct().ToArray(),
-        FirstDay = FirstDay,
-        LastDay = LastDay,
-        Discount = Discount,
+        Name = sent.Name ?? promotionId,
+        Category = CategoryPath.CleanFilter(sent.Category),
+        Products = sent.Products?.Distinct().ToArray(),
+        FirstDay = sent.FirstDay,
+        LastDay = sent.LastDay,
+        Discount = sent.Discount,
         UpdatedAt = at,
         UpdatedBy = by,
     };

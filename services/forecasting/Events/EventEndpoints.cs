@@ -100,7 +100,7 @@ internal static class EventEndpoints
         var saved = sent.ToEvent(eventId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
         if (!await events.SaveAsync(saved, cancellation))
         {
-            return ApiErrors.Invalid("category", EventRequest.NoProduct);
+            return ApiErrors.Invalid("category", EventRequests.NoProduct);
         }
 
         await runs.RequestFreshRunAsync(cancellation);
@@ -120,12 +120,8 @@ internal static class EventEndpoints
     }
 }
 
-/// <summary>A request to add or replace an event.</summary>
-/// <example>
-/// {"name": "Christmas closure", "kind": "closed", "firstDay": "2030-12-24", "lastDay": "2030-12-26"}
-/// </example>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record EventRequest
+/// <summary>Checks a request, and makes its event.</summary>
+internal static class EventRequests
 {
     /// <summary>The error for an event with an unknown category.</summary>
     public const string NoProduct = "There is no product in this category.";
@@ -133,41 +129,23 @@ internal sealed record EventRequest
     private const int MaxIdLength = 100;
     private const int MaxDays = 366;
 
-    /// <summary>
-    /// The name, which should be the same every year, because the effect is learnt from past events with this name. The
-    /// default is the ID.
-    /// </summary>
-    public string? Name { get; init; }
-
-    /// <summary>The kind of event: holiday, closed or other.</summary>
-    public required string Kind { get; init; }
-
-    /// <summary>First day, in the shop's time zone.</summary>
-    public required DateOnly FirstDay { get; init; }
-
-    /// <summary>The last day, inclusive. The default is the first day.</summary>
-    public DateOnly? LastDay { get; init; }
-
-    /// <summary>The category that the event applies to, including subcategories. The default is all products.</summary>
-    public string? Category { get; init; }
-
     /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
-    public FieldErrors? Validate(string eventId) =>
+    public static FieldErrors? Validate(this EventRequest sent, string eventId) =>
         eventId.Length > MaxIdLength ? ("eventId", $"At most {MaxIdLength} characters.")
-        : Name is { Length: 0 or > MaxIdLength } ? ("name", $"1 to {MaxIdLength} characters.")
-        : !SalesEvent.Kinds.Contains(Kind) ? ("kind", $"One of {string.Join(", ", SalesEvent.Kinds)}.")
-        : (LastDay ?? FirstDay).DayNumber - FirstDay.DayNumber is < 0 or >= MaxDays
+        : sent.Name is { Length: 0 or > MaxIdLength } ? ("name", $"1 to {MaxIdLength} characters.")
+        : !SalesEvent.Kinds.Contains(sent.Kind) ? ("kind", $"One of {string.Join(", ", SalesEvent.Kinds)}.")
+        : (sent.LastDay ?? sent.FirstDay).DayNumber - sent.FirstDay.DayNumber is < 0 or >= MaxDays
             ? ("lastDay", $"1 to {MaxDays} days, not before the first.")
         : null;
 
-    public SalesEvent ToEvent(string eventId, string by, DateTimeOffset at) => new()
+    public static SalesEvent ToEvent(this EventRequest sent, string eventId, string by, DateTimeOffset at) => new()
     {
         EventId = eventId,
-        Name = Name ?? eventId,
-        Kind = Kind,
-        Category = CategoryPath.CleanFilter(Category),
-        FirstDay = FirstDay,
-        LastDay = LastDay ?? FirstDay,
+        Name = sent.Name ?? eventId,
+        Kind = sent.Kind,
+        Category = CategoryPath.CleanFilter(sent.Category),
+        FirstDay = sent.FirstDay,
+        LastDay = sent.LastDay ?? sent.FirstDay,
         UpdatedAt = at,
         UpdatedBy = by,
     };

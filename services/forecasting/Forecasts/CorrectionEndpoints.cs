@@ -69,7 +69,7 @@ internal static class CorrectionEndpoints
             Guid.CreateVersion7(), productId, user.Identity?.Name ?? "unknown", clock.GetUtcNow());
         if (!await corrections.SaveAsync(correction, cancellation))
         {
-            return ApiErrors.Invalid("firstDay", CorrectionRequest.Overlap);
+            return ApiErrors.Invalid("firstDay", CorrectionRequests.Overlap);
         }
 
         await runs.RequestFreshRunAsync(cancellation);
@@ -89,12 +89,8 @@ internal static class CorrectionEndpoints
     }
 }
 
-/// <summary>A request to correct a forecast.</summary>
-/// <example>
-/// {"factor": 1.5, "firstDay": "2030-11-25", "lastDay": "2030-11-30", "reason": "Featured on television."}
-/// </example>
-[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record CorrectionRequest
+/// <summary>Checks a request, and makes its correction.</summary>
+internal static class CorrectionRequests
 {
     /// <summary>The error for a correction that overlaps another one.</summary>
     public const string Overlap = "Some of these days are corrected already.";
@@ -104,44 +100,32 @@ internal sealed record CorrectionRequest
     private const int MaxDays = 366;
     private const double MaxFactor = 100;
 
-    /// <summary>
-    /// The factor that the forecast demand is multiplied by: 1.5 means 50 % more, and 0 means no demand.
-    /// </summary>
-    public required double Factor { get; init; }
-
-    /// <summary>First day, in the shop's time zone.</summary>
-    public required DateOnly FirstDay { get; init; }
-
-    /// <summary>Last day, inclusive.</summary>
-    public required DateOnly LastDay { get; init; }
-
-    /// <summary>The reason for the correction.</summary>
-    public required string Reason { get; init; }
-
     /// <param name="productId">The product.</param>
     /// <param name="unknown">The products that are in neither the catalogue nor any order.</param>
     /// <param name="today">The current day in the shop's time zone.</param>
     /// <returns>The invalid field and the reason, or null if the request is valid.</returns>
-    public FieldErrors? Validate(string productId, IReadOnlySet<string> unknown, DateOnly today) =>
+    public static FieldErrors? Validate(
+        this CorrectionRequest sent, string productId, IReadOnlySet<string> unknown, DateOnly today) =>
         productId.Length > MaxIdLength ? ("productId", $"At most {MaxIdLength} characters.")
-        : Factor is not (>= 0 and <= MaxFactor) ? ("factor", "0 to 100: 1.5 is 50 % more.")
-        : LastDay.DayNumber - FirstDay.DayNumber is < 0 or >= MaxDays
+        : sent.Factor is not (>= 0 and <= MaxFactor) ? ("factor", "0 to 100: 1.5 is 50 % more.")
+        : sent.LastDay.DayNumber - sent.FirstDay.DayNumber is < 0 or >= MaxDays
             ? ("lastDay", $"1 to {MaxDays} days, not before the first.")
-        : Reason is not { Length: >= 1 and <= MaxReasonLength }
+        : sent.Reason is not { Length: >= 1 and <= MaxReasonLength }
             ? ("reason", $"1 to {MaxReasonLength} characters, so that others know why.")
-        : LastDay < today ? ("lastDay", "These days are over.")
+        : sent.LastDay < today ? ("lastDay", "These days are over.")
         : unknown.Contains(productId)
             ? ("productId", "No such product is in the catalogue.")
         : null;
 
-    public Correction ToCorrection(Guid correctionId, string productId, string by, DateTimeOffset at) => new()
+    public static Correction ToCorrection(
+        this CorrectionRequest sent, Guid correctionId, string productId, string by, DateTimeOffset at) => new()
     {
         CorrectionId = correctionId,
         ProductId = productId,
-        Factor = Factor,
-        FirstDay = FirstDay,
-        LastDay = LastDay,
-        Reason = Reason,
+        Factor = sent.Factor,
+        FirstDay = sent.FirstDay,
+        LastDay = sent.LastDay,
+        Reason = sent.Reason,
         MadeAt = at,
         MadeBy = by,
     };

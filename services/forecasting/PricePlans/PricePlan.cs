@@ -35,10 +35,3 @@ internal sealed record PricePlan
     public string GetState(DateOnly today) =>
         CancelledOn is not null ? "cancelled" : today < FirstDay ? "planned" : today <= LastDay ? "running" : "ended";
 }
-
-/// <summary>A price for the shop to charge.</summary>
-/// <param name="ProductId">The product's id.</param>
-/// <param name="FirstDay">The first day, in the shop's time zone.</param>
-/// <param name="Price">The price, in minor units of the base currency.</param>
-/// <param name="RegularPrice">The price before the plan, in minor units of the base currency.</param>
-internal sealed record ScheduledPrice(string ProductId, DateOnly FirstDay, long Price, long RegularPrice);

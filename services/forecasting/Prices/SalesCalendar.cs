@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Ecom.Forecasting.Prices.History;
+using Ecom.Shops.Cleaning;
 
 namespace Ecom.Forecasting.Prices;
 
@@ -51,7 +52,8 @@ internal sealed class SalesCalendar(
     {
         foreach (var (promotion, listed) in promotions.Count == 0 ? [] : PromotionsOn(day))
         {
-            if (listed?.Contains(product.ProductId) != false && promotion.Covers(product.ProductId, product.Category))
+            if (listed?.Contains(product.ProductId) != false
+                && (promotion.Category is null || CategoryPath.IsWithin(product.Category, promotion.Category)))
             {
                 return 1 - promotion.Discount;
             }

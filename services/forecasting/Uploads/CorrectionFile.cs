@@ -49,7 +49,7 @@ internal sealed class CorrectionFile(
                 correction.ToCorrection(same?.CorrectionId ?? Guid.CreateVersion7(), id, by, now),
                 cancellation))
             {
-                file.Reject(line, "firstDay", CorrectionRequest.Overlap);
+                file.Reject(line, "firstDay", CorrectionRequests.Overlap);
             }
             else
             {

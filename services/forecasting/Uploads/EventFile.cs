@@ -18,7 +18,7 @@ internal sealed class EventFile(PlanFile file, EventStore events)
             }
             else
             {
-                file.Reject(line, "category", EventRequest.NoProduct);
+                file.Reject(line, "category", EventRequests.NoProduct);
             }
         }
 

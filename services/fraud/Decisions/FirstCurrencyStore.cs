@@ -1,3 +1,4 @@
+using Ecom.Api.Ingestion;
 using Ecom.Shops;
 using Ecom.Shops.Tables;
 using Ecom.Storage.Postgres;
@@ -54,12 +55,13 @@ internal sealed class FirstCurrencyStore(NpgsqlDataSource database, Shop shop, T
         var codes = shop.Description.Rates.Select(one => one.Currency.ToUpperInvariant()).Union([shop.BaseCurrency])
             .ToArray();
         var rates = Array.ConvertAll(codes, code => shop.FindMinorRate(code, clock.GetUtcNow()));
-        var scale = (decimal)Math.Pow(10, shop.MinorDigits - Currencies.MinorDigits(ShopOptions.DefaultCurrency) ?? 0);
-        for (var after = shop.BaseCurrency == ShopOptions.DefaultCurrency ? null : ""; after is not null;)
+        var scale = (decimal)Math.Pow(
+            10, shop.MinorDigits - Currencies.MinorDigits(ShopDescription.DefaultCurrency) ?? 0);
+        for (var after = shop.BaseCurrency == ShopDescription.DefaultCurrency ? null : ""; after is not null;)
         {
             after = await connection.ExecuteScalarAsync<string>(
                 Convert,
-                new { after, BatchSize, shop.BaseCurrency, ShopOptions.DefaultCurrency, codes, rates, scale },
+                new { after, BatchSize, shop.BaseCurrency, ShopDescription.DefaultCurrency, codes, rates, scale },
                 cancellation);
         }
 

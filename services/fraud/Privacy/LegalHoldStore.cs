@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Payments;

@@ -1,3 +1,4 @@
+using Ecom.Api;
 using Ecom.Contracts;
 using Ecom.Shops;
 using Ecom.Shops.Tables;

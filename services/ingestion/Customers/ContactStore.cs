@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Ecom.Api;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Shops;
 using Ecom.Shops.Cleaning;

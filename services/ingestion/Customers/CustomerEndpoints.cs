@@ -1,5 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Security.Claims;
+using Ecom.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Shops.Cleaning;

@@ -94,7 +94,7 @@ internal static class LookupEndpoints
     private static Results<Ok<LookupResult>, ValidationProblem> SearchLookupFiles(
         LookupRequest request, PaymentLookups lookups, PersonalData personal)
     {
-        var value = request.Value ?? "";
+        var value = CleanText.Clean(request.Value) ?? "";
         var bin = PaymentChecks.Bin(value.Replace(" ", "", StringComparison.Ordinal))
             ?? PaymentChecks.ExtractLongBin(value);
         var domain = DomainFile.Parse(personal.Email(value)?.Derived ?? value);

@@ -14,7 +14,7 @@ namespace Ecom.Ingestion.Operations;
 internal sealed class FirstChoice(ShopOptions shop, MoneyConverter money)
 {
     private readonly decimal _scale = (decimal)Math.Pow(
-        10, Currencies.MinorDigits(shop.BaseCurrency) - Currencies.MinorDigits(ShopOptions.DefaultCurrency) ?? 0);
+        10, Currencies.MinorDigits(shop.BaseCurrency) - Currencies.MinorDigits(ShopDescription.DefaultCurrency) ?? 0);
 
     /// <summary>Returns a currency of the order that cannot be converted, or null.</summary>
     public string? FindMissingRate(OrderHistory history) => history.Refunds
@@ -53,7 +53,7 @@ internal sealed class FirstChoice(ShopOptions shop, MoneyConverter money)
     }
 
     private static bool IsAssumed(string? code, DefaultCurrency? use) =>
-        use == DefaultCurrency.Assumed && code == ShopOptions.DefaultCurrency;
+        use == DefaultCurrency.Assumed && code == ShopDescription.DefaultCurrency;
 
     private string Rename(string code, DefaultCurrency? use) => IsAssumed(code, use) ? shop.BaseCurrency : code;
 

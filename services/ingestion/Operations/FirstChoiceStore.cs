@@ -68,7 +68,7 @@ internal sealed class FirstChoiceStore(
 
         async Task<List<ReadEvent>> CorrectProductsAsync(NpgsqlConnection connection, string[] ids, ReadEvent cause)
         {
-            if (shop.BaseCurrency == ShopOptions.DefaultCurrency)
+            if (shop.BaseCurrency == ShopDescription.DefaultCurrency)
             {
                 const string Confirm = "update products set default_currency = null where product_id = any(@ids)";
                 await connection.ExecuteAsync(Confirm, new { ids }, cancellation);

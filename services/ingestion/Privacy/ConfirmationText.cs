@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ecom.Api;
 
 namespace Ecom.Ingestion.Privacy;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Ecom.Api;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Customers;

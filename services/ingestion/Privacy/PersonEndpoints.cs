@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using Ecom.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -60,13 +61,18 @@ internal sealed class PersonEndpoints(
 
     private async ValueTask<object?> ValidateAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
-        var request = context.Arguments[0] as PersonRequest;
-        if (request?.FindError(personal, clock.GetUtcNow()) is { } errors)
+        if (context.Arguments[0] is not PersonRequest request)
+        {
+            return await next(context);
+        }
+
+        context.Arguments[0] = request = request.Clean();
+        if (request.FindError(personal, clock.GetUtcNow()) is { } errors)
         {
             return ApiErrors.Invalid(errors);
         }
 
-        if (request?.Reference is { } reference && AuditContext.Current is { } audit)
+        if (request.Reference is { } reference && AuditContext.Current is { } audit)
         {
             AuditContext.Current = audit with { Reason = reference };
         }

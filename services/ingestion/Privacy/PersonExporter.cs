@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Api;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Customers;
 using Ecom.Shops.Privacy;

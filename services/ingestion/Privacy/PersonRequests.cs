@@ -10,6 +10,16 @@ namespace Ecom.Ingestion.Privacy;
 /// <summary>Checks a privacy request, and derives the keys of its person.</summary>
 internal static class PersonRequests
 {
+    /// <summary>Returns the request with its texts in the form in which they are stored.</summary>
+    public static PersonRequest Clean(this PersonRequest request) => request with
+    {
+        CustomerId = CleanText.Clean(request.CustomerId),
+        AnonymousId = CleanText.Clean(request.AnonymousId),
+        Email = CleanText.Clean(request.Email),
+        OrderId = CleanText.Clean(request.OrderId),
+        Reference = CleanText.Clean(request.Reference),
+    };
+
     /// <summary>Returns the id that is given, or the one derived from the address.</summary>
     public static string? GetId(this PersonRequest request) => request.CustomerId ?? request.AnonymousId
         ?? (request.Email is null ? null : DerivedIds.FromEmail(request.Email));

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Ecom.Api;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Envelopes;

@@ -18,7 +18,7 @@ internal sealed class MoneyReader(MoneyConverter converter, Shop? shop = null)
     /// <summary>Returns null if the shop has chosen its currency. Call it before reading the amounts.</summary>
     public static DefaultCurrency? FindDefault(Shop? shop, Fields fields) =>
         shop is null or { Description.IsCurrencyChosen: true } ? null
-        : Fields.ToText(fields.Value("currency"))?.ToUpperInvariant() is ShopOptions.DefaultCurrency
+        : Fields.ToText(fields.Value("currency"))?.ToUpperInvariant() is ShopDescription.DefaultCurrency
             ? DefaultCurrency.Named
         : DefaultCurrency.Assumed;
 

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using Ecom.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Shops;

@@ -2,26 +2,6 @@ using Ecom.Algorithms.Customers;
 
 namespace Ecom.Profiling.Predictions;
 
-/// <summary>The prediction for a customer over the next year.</summary>
-/// <param name="CustomerId">The customer id.</param>
-/// <param name="Model">The model that shapes the customer's curve: "MBG/NBD".</param>
-/// <param name="At">The time of the prediction.</param>
-/// <param name="ExpectedOrders">The expected number of days with an order.</param>
-/// <param name="Value">The expected value of those orders, in minor units of the base currency.</param>
-/// <param name="Active">The probability that the customer orders within a year.</param>
-/// <param name="ValueLow">The lower end of the value's 80 % interval.</param>
-/// <param name="ValueHigh">The upper end of the value's 80 % interval.</param>
-/// <param name="Margin">The margin on the value, or null if the products' costs are unknown.</param>
-/// <param name="NetValue">The value as net sales, in minor units.</param>
-internal sealed record LifetimeResponse(
-    string CustomerId, string Model, DateTimeOffset At, double ExpectedOrders, long Value, double Active,
-    long ValueLow, long ValueHigh, long? Margin, long NetValue)
-{
-    public static LifetimeResponse From(PredictionResponse all) => new(
-        all.CustomerId, "MBG/NBD", all.At, all.ExpectedOrders, all.LifetimeValue, all.Active, all.LifetimeValueLow,
-        all.LifetimeValueHigh, all.LifetimeMargin, all.NetLifetimeValue);
-}
-
 /// <summary>Presents a customer's predictions and their reasons.</summary>
 internal static class PredictionResponses
 {

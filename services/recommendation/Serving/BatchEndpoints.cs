@@ -90,8 +90,9 @@ internal static class BatchEndpoints
 
     private sealed record Entry(string Placement, RecommendationRequest? Request, ProblemDetails? Problem);
 
-    private static PlacementError ToError(ProblemDetails problem) =>
-        new(problem.Status!.Value, problem.Title!, problem.Detail, (problem as HttpValidationProblemDetails)?.Errors);
+    private static PlacementError ToError(ProblemDetails problem) => new(
+        problem.Status!.Value, problem.Title!, problem.Detail,
+        (problem as HttpValidationProblemDetails)?.Errors.AsReadOnly());
 }
 
 /// <summary>The placements of one page.</summary>

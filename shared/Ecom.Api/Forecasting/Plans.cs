@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Ecom.Shops.Cleaning;
 
 namespace Ecom.Api.Forecasting;
 
@@ -63,10 +62,6 @@ public sealed record Promotion
 
     /// <summary>The person or API key that saved the promotion.</summary>
     public required string UpdatedBy { get; init; }
-
-    public bool Covers(string productId, string? category) =>
-        (Products is null || Products.Contains(productId))
-        && (Category is null || CategoryPath.IsWithin(category, Category));
 }
 
 /// <summary>The expected demand for a new product or group.</summary>

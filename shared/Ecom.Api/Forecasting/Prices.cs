@@ -155,3 +155,10 @@ public abstract record PriceSchedule
 /// <param name="FirstDay">The first day, in the shop's time zone.</param>
 /// <param name="Price">The price, in minor units of the base currency.</param>
 public sealed record PriceStep(DateOnly FirstDay, long Price);
+
+/// <summary>A price for the shop to charge.</summary>
+/// <param name="ProductId">The product's id.</param>
+/// <param name="FirstDay">The first day, in the shop's time zone.</param>
+/// <param name="Price">The price, in minor units of the base currency.</param>
+/// <param name="RegularPrice">The price before the plan, in minor units of the base currency.</param>
+public sealed record ScheduledPrice(string ProductId, DateOnly FirstDay, long Price, long RegularPrice);

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Ecom.Shops.Cleaning;
 
 namespace Ecom.Api.Ingestion;
 
@@ -33,7 +32,7 @@ public sealed record LookupFile
 public sealed record LookupRequest
 {
     /// <summary>An IP address, the first six to eight digits of a card, or an e-mail address or domain.</summary>
-    public required string? Value { get; init => field = CleanText.Clean(value); }
+    public required string? Value { get; init; }
 }
 
 /// <summary>The fields that a payment with the value would get. A field is null if no file supplies it.</summary>

@@ -1,6 +1,3 @@
-using Ecom.Shops.Cleaning;
-using Ecom.Shops.Privacy;
-
 namespace Ecom.Api.Ingestion;
 
 /// <summary>Names a person by exactly one of customerId, anonymousId, email and orderId.</summary>
@@ -10,22 +7,22 @@ public sealed record PersonRequest
     public const int MaxEmailLength = 320;
 
     /// <summary>Any id of a customer.</summary>
-    public string? CustomerId { get; init => field = CleanText.Clean(value); }
+    public string? CustomerId { get; init; }
 
     /// <summary>The id of a guest's browser.</summary>
-    public string? AnonymousId { get; init => field = CleanText.Clean(value); }
+    public string? AnonymousId { get; init; }
 
     /// <summary>The e-mail address of an account, an order or a payment.</summary>
-    public string? Email { get; init => field = CleanText.Clean(value); }
+    public string? Email { get; init; }
 
     /// <summary>The number of one of the person's orders.</summary>
-    public string? OrderId { get; init => field = CleanText.Clean(value); }
+    public string? OrderId { get; init; }
 
     /// <summary>Selects the guest, if the address or order also leads to a customer.</summary>
     public bool Guest { get; init; }
 
     /// <summary>Your reference, such as a ticket number. It is kept for ever, so leave personal details out.</summary>
-    public string? Reference { get; init => field = CleanText.Clean(value); }
+    public string? Reference { get; init; }
 
     /// <summary>When the person asked, if that was earlier. The request is due one month later.</summary>
     public DateTimeOffset? ReceivedAt { get; init; }

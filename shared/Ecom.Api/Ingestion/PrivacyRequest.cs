@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Ecom.Shops.Privacy;
 
 namespace Ecom.Api.Ingestion;
 

@@ -1,11 +1,13 @@
 using System.Text.Json.Serialization;
-using Ecom.Shops;
 
 namespace Ecom.Api.Ingestion;
 
 /// <summary>The shop's settings.</summary>
 public sealed record ShopDescription
 {
+    /// <summary>The currency of a shop that has not chosen one.</summary>
+    public const string DefaultCurrency = "GBP";
+
     /// <summary>The shop's display name.</summary>
     public string Name { get; init; } = "";
 
@@ -16,7 +18,7 @@ public sealed record ShopDescription
     public string TimeZone { get; init; } = "UTC";
 
     /// <summary>ISO 4217 code of the currency that all amounts are converted to.</summary>
-    public string BaseCurrency { get; init; } = ShopOptions.DefaultCurrency;
+    public string BaseCurrency { get; init; } = DefaultCurrency;
 
     /// <summary>False until someone has chosen the currency. The first choice corrects earlier amounts.</summary>
     public bool CurrencyChosen { get; init; }

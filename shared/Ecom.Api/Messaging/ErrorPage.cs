@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Shops;
 
 namespace Ecom.Api.Messaging;
 

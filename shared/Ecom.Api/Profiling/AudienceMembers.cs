@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Ecom.Contracts.Profiles;
-using Ecom.Shops.Privacy;
 
 namespace Ecom.Api.Profiling;
 

@@ -1,3 +1,4 @@
+using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 
 namespace Ecom.Api.Profiling;
@@ -136,3 +137,27 @@ public sealed record Difference(double Value, double From, double To, bool IsCer
 /// <param name="Items">The items, ordered by id.</param>
 /// <param name="Next">The cursor of the next page, or null on the last page.</param>
 public sealed record Page<TItem>(IReadOnlyList<TItem> Items, string? Next);
+
+/// <summary>A request to preview or save an audience.</summary>
+/// <example>
+/// {"name": "Lapsed customers", "purpose": "marketing", "condition": "orders >= 2 and days_inactive >= 60",
+///  "controlShare": 0.1}
+/// </example>
+public sealed record AudienceRequest
+{
+    /// <summary>The name, 1–100 characters, unique among active audiences. It is not required for a preview.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>The purpose for which members are contacted. Only customers who consented to it are members.</summary>
+    [Required]
+    public string? Purpose { get; init; }
+
+    /// <summary>A condition in the rule language, over the fields of <c>GET /v1/audiences/fields</c>.</summary>
+    [Required]
+    public string? Condition { get; init; }
+
+    /// <summary>
+    /// The share of members held out of lists and messages as a control group, from 0 to 0.5. The default is 0.
+    /// </summary>
+    public double ControlShare { get; init; }
+}

@@ -158,4 +158,5 @@ public sealed record ModelInfo
 /// <param name="Title">A summary.</param>
 /// <param name="Detail">An explanation, or null.</param>
 /// <param name="Errors">The messages for each invalid parameter, or null.</param>
-public sealed record PlacementError(int Status, string Title, string? Detail, IDictionary<string, string[]>? Errors);
+public sealed record PlacementError(
+    int Status, string Title, string? Detail = null, IReadOnlyDictionary<string, string[]>? Errors = null);

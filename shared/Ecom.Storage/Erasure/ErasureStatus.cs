@@ -1,3 +1,4 @@
+using Ecom.Api;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Customers;
 

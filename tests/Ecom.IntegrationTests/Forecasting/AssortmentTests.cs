@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Contracts.Catalogue;
 using Ecom.Ingestion;
@@ -156,7 +157,7 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
         Assert.Equal(["book", "cap-S", "old"], await ProposedAsync(shop));
         Assert.Equal(2, await planner.GetLaunchesAsync().CountAsync());
 
-        async Task RefuseAsync(string id, LaunchTerms terms, string reason)
+        async Task RefuseAsync(string id, LaunchRequest terms, string reason)
         {
             using var response = await http.PutAsJsonAsync($"/v1/launches/{id}", terms);
             Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);

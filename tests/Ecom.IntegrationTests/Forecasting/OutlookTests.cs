@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -199,7 +200,7 @@ public sealed class OutlookTests
         using var asked = await shop.Service.CreateClient("read").PostAsJsonAsync(
             "/v1/products/tea/what-if",
             new { discount = 0.5, firstDay = "2027-04-01", lastDay = "2027-04-10", leadTimeDays = 90 });
-        var spring = (await asked.Content.ReadFromJsonAsync<WhatIfAnswer>(JsonSerializerOptions.Web))!;
+        var spring = (await asked.Content.ReadFromJsonAsync<WhatIfResponse>(JsonSerializerOptions.Web))!;
         Assert.Equal((new DateOnly(2027, 4, 1), new DateOnly(2027, 4, 10)), (spring.FirstDay, spring.LastDay));
         Assert.Equal((100, 200), (Math.Round(spring.Today.Units), Math.Round(spring.Changed.Units)));
     }

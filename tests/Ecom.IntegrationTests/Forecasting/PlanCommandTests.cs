@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Ecom.Api.Forecasting;
 using Ecom.Cli.Infrastructure;
 using Ecom.Client;
 using Ecom.Contracts;
@@ -82,7 +83,7 @@ public sealed class PlanCommandTests : IAsyncLifetime
     public async Task Invalid_lines_are_reported_and_terms_without_a_column_are_unchanged()
     {
         var planning = new PlanningClient(Shop.Service.CreateClient("admin"));
-        await planning.SetSupplierAsync("Müller", new SupplierTerms { Name = "M", LeadTimeDays = 5, PackSize = 6 });
+        await planning.SetSupplierAsync("Müller", new SupplierRequest { Name = "M", LeadTimeDays = 5, PackSize = 6 });
         const string Sheet = "supplier;packSize;orderCost\nMüller;;7,50\nAssam;1;-1\nCeylon;0;2";
 
         var (code, output) = await PlanAsync("suppliers", Sheet, "--charset", "iso-8859-1", "--json");

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -55,13 +56,13 @@ public sealed class PlanningClientTests
 
         // Idempotent requests are retried.
         line.LosesNext = true;
-        Assert.Equal(6, (await planning.SetSupplierAsync(Supplier, new SupplierTerms { PackSize = 6 })).PackSize);
+        Assert.Equal(6, (await planning.SetSupplierAsync(Supplier, new SupplierRequest { PackSize = 6 })).PackSize);
     }
 
     private static async Task BuyAsync(PlanningClient ops, PlanningClient read)
     {
-        await ops.SetSupplierAsync(Supplier, new SupplierTerms { LeadTimeDays = 4, PackSize = 6 });
-        await ops.SetSupplyAsync("tea", new ProductSupply { Supplier = Supplier, UnitCost = 550 });
+        await ops.SetSupplierAsync(Supplier, new SupplierRequest { LeadTimeDays = 4, PackSize = 6 });
+        await ops.SetSupplyAsync("tea", new SupplyRequest { Supplier = Supplier, UnitCost = 550 });
         var supply = await read.GetSupplyAsync("tea");
         Assert.Equal((Supplier, 4, 6, 550), (supply.Supplier, supply.LeadTimeDays, supply.PackSize, supply.UnitCost));
 
@@ -72,7 +73,7 @@ public sealed class PlanningClientTests
         Assert.Equal((60, 24), (received.Lines[0].Quantity, received.Lines[0].ReceivedQuantity));
         Assert.Empty(await read.GetPurchasesAsync("received").ToListAsync());
 
-        var supplier = new ShopSupplier(Supplier, Supplier, 4, null, null, 6, 1, 1, null);
+        var supplier = new Supplier(Supplier, Supplier, 4, null, null, 6, 1, 1, null);
         Assert.Equal(
             [supplier with { UpdatedAt = placed.PlacedAt, UpdatedBy = "client-ops" }],
             await read.GetSuppliersAsync().ToListAsync());
@@ -85,15 +86,15 @@ public sealed class PlanningClientTests
     private static async Task PlanAsync(PlanningClient ops, PlanningClient read)
     {
         var (first, last) = (new DateOnly(2026, 12, 5), new DateOnly(2026, 12, 6));
-        var fair = await ops.SetEventAsync("fair", new PlannedEvent("other", first, last) { Category = "Drinks" });
-        Assert.Equal(new CalendarEvent("fair", "fair", "other", "Drinks", first, last), fair);
+        var fair = await ops.SetEventAsync("fair", new EventRequest("other", first, last) { Category = "Drinks" });
+        Assert.Equal(new SalesEvent("fair", "fair", "other", "Drinks", first, last), fair);
         Assert.Equal([fair], await read.GetEventsAsync(last).ToListAsync());
         Assert.Empty(await read.GetEventsAsync(last.AddDays(1)).ToListAsync());
 
         await ops.PlanPriceAsync("tea", new PlannedPrice(first, 900));
         Assert.Equal([new PlannedPrice(first, 900)], await read.GetPlannedPricesAsync("tea"));
 
-        var made = await ops.CorrectAsync("tea", new NewCorrection(1.5, first, last, "on television"));
+        var made = await ops.CorrectAsync("tea", new CorrectionRequest(1.5, first, last, "on television"));
         var kept = Assert.Single(await read.GetCorrectionsAsync("tea").ToListAsync());
         Assert.Equal(
             (made.CorrectionId, "tea", 1.5, first, last, "on television", "client-ops", null),

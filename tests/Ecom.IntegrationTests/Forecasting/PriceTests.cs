@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Contracts.Orders;
 using Xunit;
@@ -90,11 +91,11 @@ public sealed class PriceTests : IAsyncLifetime
         Assert.True(changed.GetProperty("order").GetInt32() > today.GetProperty("order").GetInt32());
 
         var planning = new PlanningClient(Shop.Service.CreateClient("read"));
-        var client = await planning.AskWhatIfAsync("tea", new PlanChange { Price = 750 });
+        var client = await planning.AskWhatIfAsync("tea", new PriceChangeRequest { Price = 750 });
         Assert.Equal(Units(changed), client.Changed.Units, 1e-6);
         Assert.Equal(promoted.Next28Days, (await planning.GetForecastAsync("tea")).Next28Days);
         var rejected = await Assert.ThrowsAsync<EcomRequestException>(
-            () => planning.SetPromotionAsync("no", new PlannedPromotion(0.1, new(2026, 12, 1), new(2026, 12, 2))));
+            () => planning.SetPromotionAsync("no", new PromotionRequest(0.1, new(2026, 12, 1), new(2026, 12, 2))));
         Assert.Equal(403, rejected.Status);
 
         // With an elasticity of −2.4 the price of greatest margin is 6 · 2.4 / 1.4, a little over today's.

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Contracts.Catalogue;
 using Ecom.Forecasting.Sales;
@@ -52,7 +53,7 @@ public sealed class ProjectionTests : IAsyncLifetime
         var days = (await Reader.GetStockProjectionAsync("tea")).Days;
         Assert.Equal((880, 490), (days.Take(91).Sum(day => day.UnitsLost), days[90].Stock));
         Assert.Equal([null, 70], days.Take(2).Select(day => day.LastYearStock));
-        Assert.Equal(50, (await Reader.AskWhatIfAsync("tea", new PlanChange())).Today.UnitsLost!.Value, 0.01);
+        Assert.Equal(50, (await Reader.AskWhatIfAsync("tea", new PriceChangeRequest())).Today.UnitsLost!.Value, 0.01);
 
         // The shelf is still empty for five days.
         await Buyer.AcceptAsync(proposal.ProposalId);

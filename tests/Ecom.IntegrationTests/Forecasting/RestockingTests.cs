@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
@@ -39,7 +40,7 @@ public sealed class RestockingTests : IAsyncLifetime
         Assert.Equal(("shirt", "Shirt", 2), (marked.Id, marked.Name, marked.Variants));
 
         // Neither new terms nor a new size end the choice.
-        await _planning.SetSupplyAsync("shirt-S", new ProductSupply { CoverDays = 30 });
+        await _planning.SetSupplyAsync("shirt-S", new SupplyRequest { CoverDays = 30 });
         await AddShirtAsync("L");
         await _shop.ForecastAsync("shirt-L", forecast => forecast.Next28Days > 0);
         await _shop.BuyAsync("shirt-M", 1);

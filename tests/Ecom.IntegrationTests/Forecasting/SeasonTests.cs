@@ -1,12 +1,12 @@
 using System.Net;
 using System.Net.Http.Json;
 using Dapper;
+using Ecom.Api.Forecasting;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 using PlanningClient = Ecom.Client.PlanningClient;
-using ProductForecast = Ecom.Client.ProductForecast;
 
 namespace Ecom.IntegrationTests.Forecasting;
 
@@ -39,7 +39,7 @@ public sealed class SeasonTests
         await shop.ForecastAllAsync();
         await shop.ReviseAsync();
 
-        var diary = await shop.ReadAsync<ProductForecast>("/v1/products/diary/forecast");
+        var diary = await shop.ReadAsync<ForecastResponse>("/v1/products/diary/forecast");
         Assert.InRange(diary.Next28Days, 0.3 * 26 * 20, 0.8 * 26 * 20);
         Assert.True(diary.Season is { Source: "product", IsAssumed: true });
         var proposal = Assert.Single(await shop.ReadProposalsAsync(all => all.Count > 0));
@@ -52,7 +52,7 @@ public sealed class SeasonTests
     {
         const string Path = "/v1/forecast-bases";
         var ops = shop.Service.CreateClient("ops");
-        Task<ProductForecast> ReadGiftAsync() => shop.ReadAsync<ProductForecast>("/v1/products/gift-1/forecast");
+        Task<ForecastResponse> ReadGiftAsync() => shop.ReadAsync<ForecastResponse>("/v1/products/gift-1/forecast");
         Assert.Contains((await ReadGiftAsync()).Explanation!.Causes, cause => cause is { Kind: "season", Units: > 50 });
         foreach (var wrong in new object[]
         {
@@ -86,7 +86,7 @@ public sealed class SeasonTests
     }
 
     // Gifts sell one a day, and five in Advent. The diary sold last January only, and another product until March.
-    private static async Task<ProductForecast[]> ForecastGiftsAsync(RunningForecasting shop, DateOnly origin)
+    private static async Task<ForecastResponse[]> ForecastGiftsAsync(RunningForecasting shop, DateOnly origin)
     {
         const string Sql = """
             insert into order_lines (order_id, product_id, placed_at, day, units, revenue)
@@ -108,6 +108,6 @@ public sealed class SeasonTests
         await connection.ExecuteAsync(Sql, new { origin, Gifts });
         await shop.ForecastAllAsync();
         return await Task.WhenAll(Enumerable.Range(1, Gifts)
-            .Select(gift => shop.ReadAsync<ProductForecast>($"/v1/products/gift-{gift}/forecast")));
+            .Select(gift => shop.ReadAsync<ForecastResponse>($"/v1/products/gift-{gift}/forecast")));
     }
 }

@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Contracts;
 using Xunit;
@@ -16,22 +17,23 @@ public sealed class SupplierCostTests
         await using var shop = await StartAsync();
         var planning = new PlanningClient(shop.Service.CreateClient("admin"));
         await SellAsync(shop, "tea");
-        var tea = new ProductSupply { Supplier = Assam, UnitCost = 600 };
+        var tea = new SupplyRequest { Supplier = Assam, UnitCost = 600 };
 
         // At 15 per order and 0.41 a day to hold a unit, five days of cover cost least: 15 units on top of 3.
-        Assert.Equal(15, (await planning.SetSupplierAsync(Assam, new SupplierTerms { OrderCost = 15 })).OrderCost);
+        Assert.Equal(15, (await planning.SetSupplierAsync(Assam, new SupplierRequest { OrderCost = 15 })).OrderCost);
         await AssertAsync(tea, orderCost: 15, quantity: 18);
-        Assert.Equal(18, (await planning.AskWhatIfAsync("tea", new PlanChange { LeadTimeDays = 7 })).Changed.Order);
+        Assert.Equal(
+            18, (await planning.AskWhatIfAsync("tea", new PriceChangeRequest { LeadTimeDays = 7 })).Changed.Order);
 
         await AssertAsync(tea with { OrderCost = 60 }, orderCost: 60, quantity: 33);
         await AssertAsync(tea with { CoverDays = 2 }, orderCost: null, quantity: 9);
         await AssertAsync(tea with { Policy = "base_stock" }, orderCost: null, quantity: 3);
 
         var rejected = await Assert.ThrowsAsync<EcomRequestException>(
-            () => planning.SetSupplierAsync(Assam, new SupplierTerms { OrderCost = -1 }));
+            () => planning.SetSupplierAsync(Assam, new SupplierRequest { OrderCost = -1 }));
         Assert.Contains("At least 0", rejected.Message, StringComparison.Ordinal);
 
-        async Task AssertAsync(ProductSupply sent, long? orderCost, int quantity)
+        async Task AssertAsync(SupplyRequest sent, long? orderCost, int quantity)
         {
             Assert.Equal(orderCost, (await planning.SetSupplyAsync("tea", sent)).OrderCost);
             Assert.Single(await shop.ReadProposalsAsync(list => list.Any(one => one.Quantity == quantity)));
@@ -44,8 +46,8 @@ public sealed class SupplierCostTests
         await using var shop = await StartAsync();
         var http = shop.Service.CreateClient("admin");
         var planning = new PlanningClient(http);
-        var supply = new ProductSupply { Supplier = Assam, CoverDays = 14 };
-        await planning.SetSupplierAsync(Assam, new SupplierTerms { Name = "Assam Ltd", OrderCost = 500 });
+        var supply = new SupplyRequest { Supplier = Assam, CoverDays = 14 };
+        await planning.SetSupplierAsync(Assam, new SupplierRequest { Name = "Assam Ltd", OrderCost = 500 });
         await planning.SetSupplyAsync("tea", supply with { UnitCost = 250 });
         await planning.SetSupplyAsync("chai", supply);
         await planning.SetSupplyAsync("mate", supply);

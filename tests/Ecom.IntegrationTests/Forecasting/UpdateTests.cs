@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Forecasting.Demand;
 using Microsoft.Extensions.DependencyInjection;
@@ -126,7 +127,7 @@ public sealed class UpdateTests : IAsyncLifetime
         Assert.Equal(2, await _shop.CountAsync("accuracy_records where round(expected[1]) = 4 * days"));
     }
 
-    private async Task<ProductForecast> ExpectAsync(string product, double? units)
+    private async Task<ForecastResponse> ExpectAsync(string product, double? units)
     {
         await _shop.SettleAsync();
         var forecast = await new PlanningClient(_shop.Service.CreateClient("read")).GetForecastAsync(product);

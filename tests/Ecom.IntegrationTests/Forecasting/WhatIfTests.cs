@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Contracts.Forecasts;
 using Ecom.Testing;
@@ -107,7 +108,7 @@ public sealed class WhatIfTests : IAsyncLifetime
         await SeedAsync("level_variance = 0", "outlooks");
 
         // Of 42 units in the first week, 30 sell at half price. Later, 63 sell at full price.
-        var change = new PlanChange { Discount = 0.5, LastDay = new DateOnly(2026, 11, 27), Stock = 30 };
+        var change = new PriceChangeRequest { Discount = 0.5, LastDay = new DateOnly(2026, 11, 27), Stock = 30 };
         var sale = (await new PlanningClient(Shop.Service.CreateClient("read")).AskWhatIfAsync("tea", change)).Changed;
         Assert.Equal((105.0, 78_000L, 22_200L, 45), (sale.Units, sale.Revenue, sale.Margin, sale.Order));
         Assert.Equal(12, sale.UnitsLost);

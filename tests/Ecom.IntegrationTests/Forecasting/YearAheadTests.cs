@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.DependencyInjection;
@@ -31,7 +32,7 @@ public sealed class YearAheadTests : IAsyncLifetime
         // Today's level alone would give a tenth.
         Assert.InRange(await CompareYearsAsync("productId=p1"), 0.7, 1.2);
         Assert.InRange(await CompareYearsAsync("productId=p2"), 0.75, 1.25);
-        var warned = Assert.Single(await _shop.ReadAsync<ProductForecast[]>("/v1/forecasts?change=year"));
+        var warned = Assert.Single(await _shop.ReadAsync<ForecastResponse[]>("/v1/forecasts?change=year"));
         Assert.Equal("p3", warned.ProductId);
         Assert.Contains("far below the 5,", warned.Warning, StringComparison.Ordinal);
         Assert.InRange(await CompareYearsAsync("productId=p3"), 0.03, 0.35);

@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Ecom.Api.Ingestion;
 using Ecom.Client;
 using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Infrastructure;
@@ -107,7 +108,7 @@ public sealed class DeskFixture : IAsyncLifetime, IDisposable
     }
 
     /// <summary>Waits until every service's part of a person's export names an order, and returns the export.</summary>
-    public async Task<string> ExportAsync(PrivacySubject person, string orderId)
+    public async Task<string> ExportAsync(PersonRequest person, string orderId)
     {
         var client = Client;
         var export = await Eventually.ReadAsync(

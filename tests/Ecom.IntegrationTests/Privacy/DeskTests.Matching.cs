@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using Ecom.Api.Ingestion;
 using Ecom.Client;
 using Ecom.Fraud.Privacy;
 using Ecom.Hosting.Keys;
@@ -52,7 +53,7 @@ public sealed partial class DeskTests
         await AssessAsync($"{name}-1", $"o-{name}", email);
         await AssessAsync($"{name}-2", $"o-{name}", email);
         await AssessAsync($"{name}-3", "o-stranger", "stranger@example.org");
-        var guest = new PrivacySubject { Email = email, OrderId = email is null ? $"o-{name}" : null };
+        var guest = new PersonRequest { Email = email, OrderId = email is null ? $"o-{name}" : null };
 
         var fraud = (await desk.Client.ExportAsync(guest)).GetProperty("services").GetProperty("fraud");
         Assert.Equal(2, fraud[0].GetProperty("payments").GetArrayLength());
@@ -81,7 +82,7 @@ public sealed partial class DeskTests
     [Fact]
     public async Task A_repeated_erasure_spares_another_account_that_typed_the_address()
     {
-        var wes = new PrivacySubject { Email = "wes@example.org" };
+        var wes = new PersonRequest { Email = "wes@example.org" };
         await AcceptAsync([Identify("wes", wes.Email), .. Buy("wes-friend", null, "o-gift", wes.Email)]);
         await desk.Client.EraseAsync(wes);
 
@@ -91,7 +92,7 @@ public sealed partial class DeskTests
     [Fact]
     public async Task An_old_guest_order_does_not_come_back_on_another_browser()
     {
-        var yan = new PrivacySubject { Email = "yan@example.org" };
+        var yan = new PersonRequest { Email = "yan@example.org" };
         object[] old = [Buy(null, "yan-old", "o-yan-old", yan.Email, 60)[0]];
         await AcceptAsync(Identify("yan", yan.Email));
 
@@ -106,7 +107,7 @@ public sealed partial class DeskTests
     [Fact]
     public async Task An_export_by_the_address_of_an_erased_customer_points_to_their_legal_hold()
     {
-        var zed = new PrivacySubject { Email = "zed@example.org" };
+        var zed = new PersonRequest { Email = "zed@example.org" };
         await AssessAsync("p-zed", "o-zed", zed.Email, "zed");
         await AcceptAsync(new { @event = "Payment Disputed", properties = new { payment_id = "p-zed" } });
         await desk.SettleAsync();

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Ecom.Api.Ingestion;
 using Ecom.Client;
 using Ecom.Hosting.Keys;
 using Ecom.Import.Customers;
@@ -130,7 +131,7 @@ public sealed partial class DeskTests
     [Fact]
     public async Task An_export_has_a_summary_one_document_per_service_and_rejected_orders_with_the_address()
     {
-        var ada = new PrivacySubject { Email = "ada@example.org" };
+        var ada = new PersonRequest { Email = "ada@example.org" };
         await AcceptAsync([Identify("ada", ada.Email), .. Buy(null, "ada-pc", "o-ada", ada.Email)]);
         await desk.SendAsync(
             new { @event = "Order Refunded", userId = "ada", properties = new { order_id = "o-ada", total = 2 } },

@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Ecom.Api;
+using Ecom.Api.Ingestion;
 using Ecom.Client;
 using Ecom.Contracts.Customers;
 using Ecom.Hosting.Keys;
@@ -31,7 +33,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
     {
         var (browser, order, email) = ($"a/%2F {by}", $"o-{by}", $"{by}@example.org");
         await AcceptAsync(Buy(null, browser, order, by == "bare" ? null : email));
-        PrivacySubject guest = by switch
+        PersonRequest guest = by switch
         {
             "browser" => new() { AnonymousId = browser },
             "email" => new() { Email = email.ToUpperInvariant() },
@@ -55,7 +57,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
             .. Buy(null, "tablet", "o-gil", "gil@example.org", 290), .. Buy(null, "phone", "o-own", "gil@example.org"),
             .. Buy(null, "tablet", "o-hal", "hal@example.org", 280), .. Buy(null, "tablet", "o-who", null, 100),
         ]);
-        PrivacySubject gil = new() { OrderId = "o-gil" }, hal = new() { Email = "hal@example.org" };
+        PersonRequest gil = new() { OrderId = "o-gil" }, hal = new() { Email = "hal@example.org" };
         await desk.ExportAsync(new() { OrderId = "o-who", Guest = true }, "o-who");
 
         // This happens by itself if Bo's sign-in reaches the service after the guests' orders.
@@ -79,7 +81,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
     [InlineData("1042", false)]
     public async Task A_customer_with_the_id_of_a_strangers_browser_is_erased(string id, bool isLogged)
     {
-        var stranger = new PrivacySubject { CustomerId = $"user-of-{id}" };
+        var stranger = new PersonRequest { CustomerId = $"user-of-{id}" };
         await AcceptAsync([.. Buy(stranger.CustomerId, id, $"o-{id}"), .. Buy(null, id, $"o-guest-{id}")]);
         await desk.ExportAsync(stranger, $"o-guest-{id}");
         if (isLogged)
@@ -145,7 +147,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
 
         var properties = new { payment_id = "p-una", reason = "fraudulent" };
         await AcceptAsync(new { type = "track", @event = "Payment Disputed", properties });
-        var una = new PrivacySubject { Email = "una@example.org" };
+        var una = new PersonRequest { Email = "una@example.org" };
         await desk.SettleAsync();
         Assert.NotNull((await desk.PostAsync("/v1/privacy/erasures/preview", una))["legalHold"]);
         Assert.DoesNotMatch("p-vic", $"{await desk.Client.ExportAsync(una)}");
@@ -175,7 +177,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
     [Fact]
     public async Task An_erasure_waits_for_a_service_that_is_down_and_survives_a_restart()
     {
-        var kim = new PrivacySubject { CustomerId = "kim-1", ReceivedAt = DateTimeOffset.UtcNow.AddDays(-40) };
+        var kim = new PersonRequest { CustomerId = "kim-1", ReceivedAt = DateTimeOffset.UtcNow.AddDays(-40) };
         await AcceptAsync(Identify("kim-1", "kim@example.org"));
         await desk.StopAsync("analytics");
         Assert.Matches("analytics", (await FailAsync(503, desk.Client.ExportAsync(kim))).Message);
@@ -220,7 +222,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
     [Fact]
     public async Task A_person_who_returns_starts_again_without_their_old_data_and_can_be_erased_again()
     {
-        var max = new PrivacySubject { Email = "max@example.org" };
+        var max = new PersonRequest { Email = "max@example.org" };
         object[] old = [Identify("max", max.Email, 60), .. Buy("max", "max-pc", "o-old", null, 60)];
         await AcceptAsync(old);
         var first = await desk.CompleteAsync(desk.Client.EraseAsync(max));
@@ -254,7 +256,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
     [Fact]
     public async Task A_rejected_guest_order_can_be_sent_again_after_the_reinstatement()
     {
-        var ned = new PrivacySubject { CustomerId = "ned" };
+        var ned = new PersonRequest { CustomerId = "ned" };
         await AcceptAsync(Identify("ned", "ned@example.org"));
         await desk.CompleteAsync(desk.Client.EraseAsync(ned));
         var order = Buy(DerivedIds.FromEmail("ned@example.org"), null, "o-ned");
@@ -269,7 +271,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
     [Fact]
     public async Task A_customer_whom_an_earlier_release_erased_is_reinstated()
     {
-        var pat = new PrivacySubject { CustomerId = "pat" };
+        var pat = new PersonRequest { CustomerId = "pat" };
         await AcceptAsync(Identify("pat", "pat@example.org"));
         var erasure = await desk.CompleteAsync(desk.Client.EraseAsync(pat));
         await ExecuteAsync($"delete from privacy_requests where id = '{erasure.Id}'");

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Ecom.Api.Profiling;
 using Ecom.Client;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
@@ -57,7 +58,7 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
             return (response.StatusCode, await response.Content.ReadAsStringAsync());
         }
 
-        Task<CustomerLifetime> OutlookAsync(string customer) => new CustomerClient(client).GetLifetimeAsync(customer);
+        Task<LifetimeResponse> OutlookAsync(string customer) => new CustomerClient(client).GetLifetimeAsync(customer);
     }
 
     [Fact]

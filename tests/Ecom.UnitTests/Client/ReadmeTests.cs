@@ -45,7 +45,7 @@ public sealed partial class ReadmeTests
                 .Where(path => Path.GetFileName(path) is { } name
                     && (name.StartsWith("System.", StringComparison.Ordinal)
                         || name.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)
-                        || name is "Ecom.Client.dll" or "netstandard.dll"))
+                        || name is "Ecom.Client.dll" or "Ecom.Api.dll" or "netstandard.dll"))
                 .Select(path => MetadataReference.CreateFromFile(path)),
             new CSharpCompilationOptions(
                 OutputKind.ConsoleApplication, nullableContextOptions: NullableContextOptions.Enable))

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Ecom.Api;
 using Ecom.Ingestion.Cleaning;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Events;

@@ -8,39 +8,20 @@ using Ecom.Shops.Cleaning;
 
 namespace Ecom.Profiling.Audiences;
 
-/// <summary>A request to preview or save an audience.</summary>
-/// <example>
-/// {"name": "Lapsed customers", "purpose": "marketing", "condition": "orders >= 2 and days_inactive >= 60",
-///  "controlShare": 0.1}
-/// </example>
-internal sealed record AudienceRequest
+/// <summary>Checks a request to preview or save an audience.</summary>
+internal static class AudienceRequests
 {
-    /// <summary>The name, 1–100 characters, unique among active audiences. It is not required for a preview.</summary>
-    public string? Name { get; init; }
-
-    /// <summary>The purpose for which members are contacted. Only customers who consented to it are members.</summary>
-    [Required]
-    public string? Purpose { get; init; }
-
-    /// <summary>A condition in the rule language, over the fields of <c>GET /v1/audiences/fields</c>.</summary>
-    [Required]
-    public string? Condition { get; init; }
-
-    /// <summary>
-    /// The share of members held out of lists and messages as a control group, from 0 to 0.5. The default is 0.
-    /// </summary>
-    public double ControlShare { get; init; }
-
     /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
-    public FieldErrors Validate(
-        string[] traits, AudienceGraph others, string currency, bool needsName, out CheckedCondition? valid)
+    public static FieldErrors Validate(
+        this AudienceRequest sent, string[] traits, AudienceGraph others, string currency, bool needsName,
+        out CheckedCondition? valid)
     {
-        var purpose = CleanText.Clean(Purpose)?.ToLowerInvariant();
-        var problems = ValidateOtherFields(needsName, purpose);
+        var purpose = CleanText.Clean(sent.Purpose)?.ToLowerInvariant();
+        var problems = sent.ValidateOtherFields(needsName, purpose);
         valid = null;
-        var condition = Condition ?? "";
+        var condition = sent.Condition ?? "";
         if ((MoneyLiterals.CheckCurrency(condition, currency)?.ToString() ?? EventFunctions.FindError(condition)
-            ?? others.Resolve(ref condition, Name)) is { } error)
+            ?? others.Resolve(ref condition, sent.Name)) is { } error)
         {
             problems["condition"] = [error];
             return problems;
@@ -82,10 +63,10 @@ internal sealed record AudienceRequest
         return problems;
     }
 
-    private FieldErrors ValidateOtherFields(bool needsName, string? purpose)
+    private static FieldErrors ValidateOtherFields(this AudienceRequest sent, bool needsName, string? purpose)
     {
         var problems = new FieldErrors();
-        if (needsName && CleanText.Clean(Name) is not { Length: <= CleanText.MaxIdLength })
+        if (needsName && CleanText.Clean(sent.Name) is not { Length: <= CleanText.MaxIdLength })
         {
             problems["name"] = ["Give it a name of 1 to 100 characters."];
         }
@@ -96,7 +77,7 @@ internal sealed record AudienceRequest
                 ["Say what you contact its members for, such as \"marketing\": only those who consented to it are in."];
         }
 
-        if (ControlShare is not (>= 0 and <= 0.5))
+        if (sent.ControlShare is not (>= 0 and <= 0.5))
         {
             problems["controlShare"] = ["Must be 0 to 0.5, such as 0.1 for a tenth of the members."];
         }

@@ -1,4 +1,4 @@
-namespace Ecom.Shops.Privacy;
+namespace Ecom.Api;
 
 /// <summary>The contact details of a customer. Only ingestion stores them.</summary>
 /// <param name="CustomerId">The id that was asked for.</param>

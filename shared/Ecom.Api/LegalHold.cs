@@ -1,4 +1,4 @@
-namespace Ecom.Shops.Privacy;
+namespace Ecom.Api;
 
 /// <summary>Evidence of fraud that is kept in spite of an erasure.</summary>
 /// <param name="Until">When the evidence is deleted.</param>

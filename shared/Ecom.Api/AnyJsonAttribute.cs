@@ -1,4 +1,4 @@
-namespace Ecom.Shops;
+namespace Ecom.Api;
 
 /// <summary>Documents a <c>JsonElement</c> property as any JSON value. Without it, the value is an object.</summary>
 [AttributeUsage(AttributeTargets.Property)]

@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
 
-namespace Ecom.Forecasting.Purchasing;
+namespace Ecom.Api.Forecasting;
 
 /// <summary>The values of a purchase order. In a change, omitted values stay as they are.</summary>
 /// <example>{"note": "Please deliver before noon.", "lines": [{"productId": "mug", "quantity": 120}]}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record PurchaseRequest
+public sealed record PurchaseRequest
 {
     /// <summary>A UUID that makes placing the order idempotent. By default a new one is generated.</summary>
     public Guid? OrderId { get; init; }
@@ -34,7 +34,7 @@ internal sealed record PurchaseRequest
 
 /// <summary>A line to add or change.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record PurchaseLineRequest
+public sealed record PurchaseLineRequest
 {
     /// <summary>The line to change. It is needed only if the product is on several lines.</summary>
     public Guid? LineId { get; init; }
@@ -61,14 +61,14 @@ internal sealed record PurchaseLineRequest
 /// <summary>The received quantities of some lines of a purchase order.</summary>
 /// <example>{"lines": [{"productId": "mug", "receivedQuantity": 48}]}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ReceiptRequest
+public sealed record ReceiptRequest
 {
     public required IReadOnlyList<ReceivedLine> Lines { get; init; }
 }
 
 /// <summary>The received quantity of one line.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-internal sealed record ReceivedLine
+public sealed record ReceivedLine
 {
     /// <summary>The line. It is needed only if the product is on several lines.</summary>
     public Guid? LineId { get; init; }
