@@ -103,17 +103,3 @@ internal sealed record DueDelivery
 
     public required string Body { get; init; }
 }
-
-/// <summary>The outcome of a delivery attempt.</summary>
-/// <param name="IsDelivered">Whether the receiver responded with 2xx.</param>
-/// <param name="Status">The HTTP status, or null if there was no response.</param>
-/// <param name="Error">The error, or null on success.</param>
-/// <param name="RetryAfter">The delay that the receiver asked for, or null.</param>
-internal sealed record Attempt(bool IsDelivered, int? Status, string? Error, TimeSpan? RetryAfter = null)
-{
-    /// <summary>Whether the receiver wants no more deliveries.</summary>
-    public bool IsGone => Status == 410;
-
-    /// <summary>Whether the webhook's other deliveries must wait too.</summary>
-    public bool StopsWebhook => IsGone || RetryAfter is not null;
-}

@@ -5,46 +5,17 @@ using System.Text.Json.Nodes;
 
 namespace Ecom.Webhooks;
 
-/// <summary>Makes one delivery attempt, without redirects or a proxy and with a ten-second timeout.</summary>
-internal sealed class WebhookSender : IDisposable
+/// <summary>Signs and sends a delivery.</summary>
+internal sealed class WebhookSender(WebhookOptions options, WebhookSecrets keys, TimeProvider clock) : IDisposable
 {
-    private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(10);
-    private readonly WebhookSecrets _secrets;
-    private readonly TimeProvider _clock;
-    private readonly HttpClient _client;
-
-    public WebhookSender(WebhookOptions options, WebhookSecrets secrets, TimeProvider clock)
-    {
-        _secrets = secrets;
-        _clock = clock;
-        _client = new HttpClient(WebhookTarget.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
-    }
+    private readonly WebhookClient _client = new(options, clock);
 
     public async Task<Attempt> SendAsync(DueDelivery delivery, CancellationToken cancellation)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(_timeout);
         try
         {
             using var request = CreateRequest(delivery);
-            using var response = await _client.SendAsync(
-                request, HttpCompletionOption.ResponseHeadersRead, limit.Token);
-            var status = (int)response.StatusCode;
-            return new Attempt(
-                response.IsSuccessStatusCode,
-                status,
-                response.IsSuccessStatusCode ? null
-                    : status is >= 300 and < 400 ? $"Answered {status}; redirects are not followed."
-                    : $"Answered {status}.",
-                RetrySchedule.GetRequestedDelay(response, _clock.GetUtcNow()));
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            return new Attempt(false, null, $"No answer within {_timeout.TotalSeconds:0} seconds.");
-        }
-        catch (Exception error) when (error is HttpRequestException or IOException)
-        {
-            return new Attempt(false, null, error.Message);
+            return await _client.SendAsync(request, null, cancellation);
         }
         catch (CryptographicException)
         {
@@ -57,7 +28,7 @@ internal sealed class WebhookSender : IDisposable
 
     private HttpRequestMessage CreateRequest(DueDelivery delivery)
     {
-        var now = _clock.GetUtcNow();
+        var now = clock.GetUtcNow();
         var body = JsonSerializer.Serialize(
             new
             {
@@ -69,10 +40,10 @@ internal sealed class WebhookSender : IDisposable
                 data = JsonNode.Parse(delivery.Body),
             },
             JsonSerializerOptions.Web);
-        List<string> secrets = [_secrets.Decrypt(delivery.Secret)];
+        List<string> secrets = [keys.Decrypt(delivery.Secret)];
         if (delivery.PreviousSecret is { } previous && delivery.PreviousUntil > now)
         {
-            secrets.Add(_secrets.Decrypt(previous));
+            secrets.Add(keys.Decrypt(previous));
         }
 
         var request = new HttpRequestMessage(HttpMethod.Post, delivery.Url)

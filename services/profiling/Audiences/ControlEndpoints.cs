@@ -40,18 +40,18 @@ internal static class ControlEndpoints
         {
             var (members, control) = await groups.ReadAsync(audience.Id, range, cancellation);
             var note = audience.StoppedAt is null
-                ? FindShortage(members, control)
+                ? members.FindShortage(control)
                 : "The audience was retired, which deleted its groups.";
-            double count = members?.Customers ?? 0;
-            var total = note is not null ? null : Subtract(
-                members!, control!, one => count * one.Net, one => count * count * one.VarianceOfNet, digits: 0);
+            var total = note is null
+                ? GroupTotals.Estimate(members.SalesSample, control.SalesSample, Z95, members.Customers, digits: 0)
+                : null;
             found.Add(audience with
             {
-                Treated = members?.Customers ?? 0,
-                Control = control?.Customers ?? 0,
+                Treated = members.Customers,
+                Control = control.Customers,
                 Amount = (long?)total?.Value,
-                Low = (long?)total?.From,
-                High = (long?)total?.To,
+                Low = (long?)total?.Low,
+                High = (long?)total?.High,
                 Note = note,
             });
         }
@@ -80,44 +80,26 @@ internal static class ControlEndpoints
         return TypedResults.Ok(Compare(members, control));
     }
 
-    /// <summary>Compares the groups if they have enough customers and buyers. An empty group is null.</summary>
-    internal static GroupComparison Compare(GroupResult? members, GroupResult? control)
+    /// <summary>Compares the groups if they have enough customers and buyers.</summary>
+    internal static GroupComparison Compare(GroupTotals members, GroupTotals control)
     {
-        var note = FindShortage(members, control);
+        var note = members.FindShortage(control);
         return new GroupComparison
         {
             Members = Summarise(members),
             Control = Summarise(control),
-            Orders = note is null
-                ? Subtract(members!, control!, one => one.Orders, one => one.VarianceOfOrders, digits: 4)
-                : null,
-            Spent = note is null
-                ? Subtract(members!, control!, one => one.Spent, one => one.VarianceOfSpent, digits: 0)
-                : null,
+            Orders = note is null ? Subtract(members.OrderSample, control.OrderSample, digits: 4) : null,
+            Spent = note is null ? Subtract(members.SpentSample, control.SpentSample, digits: 0) : null,
             Note = note,
         };
     }
 
-    private static string? FindShortage(GroupResult? members, GroupResult? control) => GroupSizes.FindShortage(
-        members?.Customers ?? 0, control?.Customers ?? 0, members?.Buyers + control?.Buyers ?? 0);
+    private static GroupResponse Summarise(GroupTotals group) => new(
+        group.Customers, Math.Round(group.OrderSample.Mean, 4), Math.Round(group.SpentSample.Mean), group.Buyers);
 
-    private static GroupResponse Summarise(GroupResult? group) => group is null
-        ? new GroupResponse(0, 0, 0, 0)
-        : new GroupResponse(group.Customers, Math.Round(group.Orders, 4), Math.Round(group.Spent), group.Buyers);
-
-    private static Difference Subtract(
-        GroupResult members,
-        GroupResult control,
-        Func<GroupResult, double> mean,
-        Func<GroupResult, double> variance,
-        int digits)
+    private static Difference Subtract(ArmSample members, ArmSample control, int digits)
     {
-        var value = mean(members) - mean(control);
-        var margin = Z95 * Math.Sqrt(ArmSample.VarianceOfDifference(
-            new ArmSample(members.Customers, mean(members), variance(members)),
-            new ArmSample(control.Customers, mean(control), variance(control))));
-        return new Difference(
-            Math.Round(value, digits), Math.Round(value - margin, digits), Math.Round(value + margin, digits),
-            Math.Abs(value) > margin);
+        var (value, low, high) = GroupTotals.Estimate(members, control, Z95, 1, digits);
+        return new Difference(value, low, high, low > 0 || high < 0);
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -33,56 +34,23 @@ internal sealed class ControlGroupReader(NpgsqlDataSource database)
     /// Returns the results of both groups, net of refunds. Former members are included, because a purchase is what
     /// removes many customers from an audience.
     /// </summary>
-    public async Task<(GroupResult? Members, GroupResult? Control)> ReadAsync(
+    public async Task<(GroupTotals Members, GroupTotals Control)> ReadAsync(
         Guid audienceId, TimeRange range, CancellationToken cancellation)
     {
-        const string Sql = """
-            with own as (
-                select e.is_control, e.customer_id, count(o.order_id)::float8 as orders,
-                       coalesce(sum(greatest(0, o.spent - coalesce(back.amount, 0))), 0)::float8 as spent,
-                       coalesce(sum(kept_net_sales(o.order_id, coalesce(back.amount, 0)::numeric)), 0)::float8 as net
-                from audience_entries e
-                left join customer_orders o on o.customer_id = e.customer_id and o.placed_at >= e.entered_at
-                    and o.placed_at >= @from and o.placed_at < @to
-                left join lateral (
-                    select sum(amount) as amount from customer_refunds r
-                    where r.customer_id = e.customer_id and r.order_id = o.order_id
-                ) back on true
-                where e.audience_id = @audienceId and e.entered_at < @to
-                group by e.is_control, e.customer_id
-            )
-            select is_control, count(*)::int as customers, avg(orders) as orders, avg(spent) as spent,
-                   (count(*) filter (where orders > 0))::int as buyers,
-                   coalesce(var_samp(orders), 0) as variance_of_orders,
-                   coalesce(var_samp(spent), 0) as variance_of_spent,
-                   avg(net) as net, coalesce(var_samp(net), 0) as variance_of_net
-            from own group by is_control
+        const string Sql = $"""
+            with own as materialized (
+                select m.is_control, kept.* from audience_entries m cross join lateral (
+                    {GroupTotals.Kept} o.placed_at >= greatest(m.entered_at, @from) and o.placed_at < @to) kept
+                where m.audience_id = @audienceId and m.entered_at < @to)
+            {GroupTotals.Sums}
             """;
 
         var (from, to) = range.GetBounds();
-        var found = await database.QueryAsync<GroupResult>(Sql, new { audienceId, from, to }, cancellation);
-        return (found.Find(one => !one.IsControl), found.Find(one => one.IsControl));
+        var found = await database.QueryAsync<(bool IsControl, string Sums)>(
+            Sql, new { audienceId, from, to }, cancellation);
+        return (Get(isControl: false), Get(isControl: true));
+
+        GroupTotals Get(bool isControl) => JsonSerializer.Deserialize<GroupTotals>(
+            found.Find(one => one.IsControl == isControl).Sums ?? "{}", JsonSerializerOptions.Web)!;
     }
-}
-
-/// <summary>The mean results per customer of a group. Amounts are in minor units of the base currency.</summary>
-internal sealed record GroupResult
-{
-    public required bool IsControl { get; init; }
-
-    public required int Customers { get; init; }
-
-    public required int Buyers { get; init; }
-
-    public required double Orders { get; init; }
-
-    public required double Spent { get; init; }
-
-    public required double VarianceOfOrders { get; init; }
-
-    public required double VarianceOfSpent { get; init; }
-
-    public double Net { get; init; }
-
-    public double VarianceOfNet { get; init; }
 }

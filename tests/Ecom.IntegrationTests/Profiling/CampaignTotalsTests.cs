@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Api.Profiling;
+using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -49,7 +50,8 @@ public sealed class CampaignTotalsTests(Backends backends) : ProfilingFixture(ba
             var spent = (await database.QueryAsync<double>(
                 "select 2 * customer_id::float from profiling.campaign_members where is_control = @isControl",
                 new { isControl })).ToArray();
-            return new GroupTotals(spent.Length, spent.Length, spent.Sum(), spent.Sum(amount => amount * amount));
+            return new GroupTotals(spent.Length, spent.Length, spent.Sum(), spent.Sum(), spent.Sum(amount =>
+                amount * amount));
         }
     }
 }

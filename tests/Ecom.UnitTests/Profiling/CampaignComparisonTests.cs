@@ -41,19 +41,9 @@ public sealed class CampaignComparisonTests
         ];
     }
 
-    private static GroupResult Draw(Random random, int customers, double rate)
+    private static GroupTotals Draw(Random random, int customers, double rate)
     {
         var totals = SimulatedGroup.Draw(random, customers, rate, spread: 1);
-        var (orders, spent) = (totals.BuyerSample, totals.SalesSample);
-        return new GroupResult
-        {
-            IsControl = false,
-            Customers = customers,
-            Buyers = totals.Buyers,
-            Orders = orders.Mean,
-            VarianceOfOrders = orders.Variance,
-            Spent = spent.Mean,
-            VarianceOfSpent = spent.Variance,
-        };
+        return totals with { SpentSquares = totals.Squares };
     }
 }

@@ -1,4 +1,5 @@
 using Ecom.Api.Profiling;
+using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Audiences.Campaigns;
 using Xunit.Abstractions;
 
@@ -30,7 +31,8 @@ public sealed class CampaignSimulationTests(ITestOutputHelper output)
     {
         var amounts = Enumerable.Range(0, DrawCount(customers, 0.15))
             .Select(_ => 2_000 / Math.Pow(1 - _random.NextDouble(), 0.6)).ToArray();
-        return new GroupTotals(customers, amounts.Length, amounts.Sum(), amounts.Sum(amount => amount * amount));
+        return new GroupTotals(customers, amounts.Length, amounts.Sum(), amounts.Sum(), amounts.Sum(amount =>
+            amount * amount));
     }
 
     private int DrawCount(int customers, double share) =>

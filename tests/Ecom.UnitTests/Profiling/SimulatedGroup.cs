@@ -1,3 +1,4 @@
+using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Audiences.Campaigns;
 
 namespace Ecom.UnitTests.Profiling;

@@ -8,19 +8,13 @@ internal sealed class CampaignResultStore(NpgsqlDataSource database, TimeProvide
 {
     /// <summary>Replaces the ids of members with what they have spent. A further condition selects them.</summary>
     public const string Anonymise = $"""
-        update campaign_members m set customer_id = null, entered_at = null, (spent, net_sales) = ({Spent})
+        update campaign_members m
+        set customer_id = null, entered_at = null, (spent, net_sales) = (select spent, net from ({Kept}) kept)
         from campaigns c where c.campaign_id = m.campaign_id
         """;
 
-    // What member m kept of their orders in the window of campaign c, as paid and as net sales. Null without an order.
-    private const string Spent = """
-        select sum(greatest(0, o.spent - back)) as spent, sum(kept_net_sales(o.order_id, back)) as net
-        from (select order_id, placed_at, spent from customer_orders where customer_id = m.customer_id offset 0) o,
-        lateral (
-            select coalesce(sum(amount), 0)::numeric as back from customer_refunds r
-            where r.customer_id = m.customer_id and r.order_id = o.order_id) refunded
-        where o.placed_at >= c.send_at and o.placed_at < least(c.ends_at, c.cancelled_at)
-        """;
+    private const string Kept =
+        $"{GroupTotals.Kept} o.placed_at >= c.send_at and o.placed_at < least(c.ends_at, c.cancelled_at)";
 
     private const string Measure = $"""
         {Anonymise} and c.campaign_id = @id and c.send_at <= @now
@@ -28,15 +22,10 @@ internal sealed class CampaignResultStore(NpgsqlDataSource database, TimeProvide
 
         with own as materialized (
             select m.is_control, case when c.send_at <= @now then coalesce(m.spent, kept.spent) end as spent,
-                case when c.send_at <= @now then coalesce(m.net_sales, m.spent, kept.net) end as net
-            from campaigns c join campaign_members m using (campaign_id) cross join lateral ({Spent}) kept
+                case when c.send_at <= @now then coalesce(m.net_sales, kept.net) end as net, kept.orders
+            from campaigns c join campaign_members m using (campaign_id) cross join lateral ({Kept}) kept
             where campaign_id = @id and not c.is_final
-        ), totals as (
-            select is_control, jsonb_build_object(
-                'customers', count(*), 'buyers', count(spent), 'spent', coalesce(sum(spent), 0),
-                'net', coalesce(sum(net), 0), 'squares', coalesce(sum(net * net), 0)) as sums
-            from own group by is_control
-        )
+        ), totals as ({GroupTotals.Sums})
         update campaigns
         set members = coalesce((select sums from totals where not is_control), jsonb_build_object()),
             control = coalesce((select sums from totals where is_control), jsonb_build_object()),

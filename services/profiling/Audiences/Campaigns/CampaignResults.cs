@@ -22,7 +22,7 @@ internal static class CampaignResults
         }
 
         var isFinished = status == Campaign.Finished;
-        if (GroupSizes.FindShortage(members.Customers, control.Customers, members.Buyers + control.Buyers) is { } note)
+        if (members.FindShortage(control) is { } note)
         {
             return result with { Verdict = isFinished ? "too_few" : null, Summary = note };
         }
@@ -50,35 +50,15 @@ internal static class CampaignResults
 
     private static int GetSign(GainEstimate gain) => gain.Low > 0 ? 1 : gain.High < 0 ? -1 : 0;
 
-    private static CampaignGain ComputeGain(ArmSample members, ArmSample control, int digits)
-    {
-        var value = members.Mean - control.Mean;
-        var margin = Z * Math.Sqrt(ArmSample.VarianceOfDifference(members, control));
-        return new CampaignGain(Scale(1, digits + 4), Scale(members.Count, digits));
+    private static CampaignGain ComputeGain(ArmSample members, ArmSample control, int digits) => new(
+        GroupTotals.Estimate(members, control, Z, 1, digits + 4),
+        GroupTotals.Estimate(members, control, Z, members.Count, digits));
 
-        // Adding zero turns a rounded -0 into 0.
-        GainEstimate Scale(long count, int places) => new(
-            Math.Round(count * value, places) + 0,
-            Math.Round(count * (value - margin), places, MidpointRounding.ToNegativeInfinity) + 0,
-            Math.Round(count * (value + margin), places, MidpointRounding.ToPositiveInfinity) + 0);
-    }
-}
-
-/// <summary>The stored sums of a group. Squares is the sum of each customer's squared net sales.</summary>
-internal sealed record GroupTotals(int Customers, int Buyers, double Spent, double Squares)
-{
-    /// <summary>The net sales. Results of earlier releases have only the spend.</summary>
-    public double? Net { get; init; }
-
-    public ArmSample BuyerSample => ArmSample.FromSums(Customers, Buyers, Buyers);
-
-    public ArmSample SalesSample => ArmSample.FromSums(Customers, Net ?? Spent, Squares);
-
-    public CampaignGroup ToGroup() => new(
-        Customers,
-        Buyers,
-        Math.Round(BuyerSample.Mean, 6),
-        (long)Spent,
-        Math.Round(Spent / Math.Max(1, Customers), 2),
-        (long)(Net ?? Spent));
+    private static CampaignGroup ToGroup(this GroupTotals group) => new(
+        group.Customers,
+        group.Buyers,
+        Math.Round(group.BuyerSample.Mean, 6),
+        (long)group.Spent,
+        Math.Round(group.SpentSample.Mean, 2),
+        (long)group.Net);
 }
