@@ -56,7 +56,7 @@ internal static class Composition
         builder.Services.AddHttpClient(nameof(ServiceProbe), http => http.Timeout = ServiceProbe.Timeout)
             .AddHttpMessageHandler(() => new UntracedReads());
         builder.Services.AddSingleton<ServiceProbe>();
-        builder.Services.AddSingleton<HealthCache>();
+        builder.Services.AddSingleton<HealthCache>().AddHybridCache();
         builder.Services.AddSingleton<MetricStore>();
         builder.Services.AddHosted<SamplingJob>();
 

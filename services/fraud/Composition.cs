@@ -13,6 +13,7 @@ using Ecom.Fraud.Features;
 using Ecom.Fraud.Imports;
 using Ecom.Fraud.Labels;
 using Ecom.Fraud.Lists;
+using Ecom.Fraud.Migrations;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Privacy;
 using Ecom.Fraud.Recovery;
@@ -140,6 +141,7 @@ internal static class Composition
         services.AddSingleton<RuleStore>();
         services.AddSingleton<RuleSetStore>();
         services.AddSingleton<ListStore>();
+        services.AddKeyedSingleton<IConversion, ListValueConversion>(ListValueConversion.Name);
         services.AddSingleton<ShadowStore>();
         services.AddSingleton<BacktestStore>();
         services.AddSingleton<RuleLinter>();

@@ -102,6 +102,7 @@ internal static class Composition
         services.AddHosted<RetentionJob>();
         services.AddSingleton<ErasedOrderStore>().AddSingleton<RobotOrderStore>();
         services.AddSingleton<EarlierGuestStore>().AddHostedService<EarlierDataJob>();
+        services.AddKeyedSingleton<IConversion, MessageKeyConversion>(MessageKeyConversion.Name);
         builder.AddIntake();
         services.AddRestores();
         services.AddImports();
@@ -158,7 +159,7 @@ internal static class Composition
         services.AddSingleton(provider => new EventVocabulary(
             provider.GetRequiredService<MoneyConverter>(),
             provider.GetRequiredService<PersonalData>(),
-            GetOptions(provider).MaxOrderLines,
+            IngestionOptions.MaxOrderLines,
             GetOptions(provider).Traits,
             provider.GetRequiredService<ProductIndex>(),
             provider.GetRequiredService<PaymentLookups>(),
@@ -166,13 +167,13 @@ internal static class Composition
         services.AddSingleton(provider => new EventReader(
             provider.GetRequiredService<EventVocabulary>(),
             provider.GetRequiredService<PersonalData>(),
-            GetOptions(provider).MaxEventBytes,
+            IngestionOptions.MaxEventBytes,
             GetOptions(provider).MaxDepth,
             provider.GetRequiredService<Shop>()));
         services.AddSingleton(provider => new ProductReader(
             provider.GetRequiredService<MoneyConverter>(),
             provider.GetRequiredService<PersonalData>(),
-            GetOptions(provider).MaxEventBytes,
+            IngestionOptions.MaxEventBytes,
             GetOptions(provider).MaxDepth,
             provider.GetRequiredService<ProductIndex>(),
             provider.GetRequiredService<Shop>()));

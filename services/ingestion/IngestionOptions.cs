@@ -4,7 +4,6 @@ using Ecom.Api;
 using Ecom.Hosting.Settings;
 using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Vocabulary;
-using Ecom.Shops;
 
 namespace Ecom.Ingestion;
 
@@ -13,25 +12,21 @@ internal sealed partial class IngestionOptions
 {
     public const string Section = "Ingestion";
 
-    private const int MaxTraits = 50;
-
     /// <summary>The maximum size of one event, in bytes of JSON.</summary>
-    [Range(1_024, 16 * 1024 * 1024)]
-    public int MaxEventBytes { get; init; } = 128 * 1024;
+    public const int MaxEventBytes = 128 * 1024;
 
     /// <summary>The maximum size of a request body, in bytes.</summary>
-    [Range(1_024, 64 * 1024 * 1024)]
-    public int MaxBatchBytes { get; init; } = 1024 * 1024;
+    public const int MaxBatchBytes = 1024 * 1024;
 
     /// <summary>
     /// The maximum number of events or products in a request. Tracking libraries may send five times as many.
     /// </summary>
-    [Range(1, 10_000)]
-    public int MaxBatchEvents { get; init; } = 500;
+    public const int MaxBatchEvents = 500;
 
     /// <summary>The maximum number of lines in an order or refund. More could overflow its sums.</summary>
-    [Range(1, 2_000)]
-    public int MaxOrderLines { get; init; } = 2_000;
+    public const int MaxOrderLines = 2_000;
+
+    private const int MaxTraits = 50;
 
     /// <summary>Overrides <c>Proxy:PublicUrl</c> for ingestion.</summary>
     public string? PublicUrl { get; init; }

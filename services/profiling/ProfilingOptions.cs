@@ -11,6 +11,9 @@ internal sealed class ProfilingOptions
 {
     public const string Section = "Profiling";
 
+    /// <summary>The number of days of orders that rules are mined from, ending at the newest order.</summary>
+    public const int RuleDays = 365;
+
     /// <summary>
     /// How often profiles are updated with visits. Heavy load adds up to 8 seconds. Orders and other changes are
     /// applied twice a second.
@@ -42,10 +45,6 @@ internal sealed class ProfilingOptions
     /// <summary>How connected tools are synced.</summary>
     [ValidateObjectMembers]
     public DestinationOptions Destinations { get; init; } = new();
-
-    /// <summary>The number of days of orders that rules are mined from, ending at the newest order.</summary>
-    [Range(1, 3_650)]
-    public int RuleDays { get; init; } = 365;
 
     /// <summary>Rules are mined from at most this many of the newest orders, which limits memory.</summary>
     [Range(1, int.MaxValue)]

@@ -18,10 +18,6 @@ internal sealed class RecommendationOptions
     [Range(10, 500)]
     public int ListLength { get; init; } = 100;
 
-    /// <summary>The number of similar products that are stored for each product.</summary>
-    [Range(5, 500)]
-    public int SimilarLength { get; init; } = 50;
-
     /// <summary>The maximum number of products in a response.</summary>
     [Range(1, 200)]
     public int MaxProductsPerResponse { get; init; } = 50;
@@ -45,10 +41,6 @@ internal sealed class RecommendationOptions
     [DurationRange("00:00:00.01", "00:01:00")]
     public TimeSpan RedisTimeout { get; init; } = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The number of days, ending at the newest event, that popularity is computed over.</summary>
-    [Range(1, 365)]
-    public int PopularDays { get; init; } = 28;
-
     /// <summary>How many days a product counts as a new arrival.</summary>
     [Range(1, 365)]
     public int NewArrivalDays { get; init; } = 30;
@@ -60,10 +52,6 @@ internal sealed class RecommendationOptions
     /// <summary>How often the popular products of each segment are recounted.</summary>
     [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan SegmentInterval { get; init; } = TimeSpan.FromMinutes(1);
-
-    /// <summary>The number of days of baskets, ending at the newest, that co-purchases are counted over.</summary>
-    [Range(1, 365)]
-    public int TogetherDays { get; init; } = 365;
 
     /// <summary>How many baskets two products must share to count as bought together.</summary>
     [Range(2, 10_000)]
@@ -120,11 +108,8 @@ internal sealed class RecommendationOptions
     public ListSettings ToListSettings() => new()
     {
         ListLength = ListLength,
-        SimilarLength = SimilarLength,
         SessionLifetime = SessionLifetime,
-        PopularDays = PopularDays,
         NewArrivalDays = NewArrivalDays,
-        TogetherDays = TogetherDays,
         TogetherMinBaskets = TogetherMinBaskets,
         ExcludeBought = ExcludeBought,
         Weights = Array.ConvertAll(Enum.GetValues<Interest>(), Weights.GetWeight),

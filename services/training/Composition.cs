@@ -8,6 +8,7 @@ using Ecom.Storage.Restores;
 using Ecom.Storage.Retention;
 using Ecom.Training.Data;
 using Ecom.Training.Drift;
+using Ecom.Training.Migrations;
 using Ecom.Training.Models;
 using Ecom.Training.Monitoring;
 using Ecom.Training.Products;
@@ -37,7 +38,7 @@ internal static class Composition
         builder.Services.AddOptions<StorageOptions>().BindSettings(StorageOptions.Section);
         builder.Services.AddSingleton<RunStore>().AddSingleton<AutomaticAuditWriter>();
         builder.Services.AddSingleton<QualityStore>();
-        builder.Services.AddSingleton<CatalogueStore>().AddSingleton<CatalogueSource>();
+        builder.Services.AddSingleton<CatalogueStore>().AddHostedService<ProductFillJob>();
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.Services.AddSingleton<ArtefactFolder>().AddSingleton<ArtefactStore>().AddHosted<ArtefactJob>();
         builder.Services.AddSingleton<IRestoreStep, ArtefactStore>().AddSingleton<IRestoreStep, ChampionStore>();

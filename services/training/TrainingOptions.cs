@@ -8,6 +8,9 @@ internal sealed class TrainingOptions
 {
     public const string Section = "Training";
 
+    /// <summary>The relative drop from which a metric counts as degraded.</summary>
+    public const double QualityTolerance = 0.2;
+
     /// <summary>
     /// Whether a version that passes the promotion gate becomes champion without a person's approval.
     /// </summary>
@@ -106,10 +109,6 @@ internal sealed class TrainingOptions
     /// For each metric, the worst acceptable live value. Other metrics are compared with their own past.
     /// </summary>
     public IReadOnlyDictionary<string, double> QualityFloors { get; init; } = new Dictionary<string, double>();
-
-    /// <summary>The relative drop from which a metric counts as degraded.</summary>
-    [Range(0.0, 1.0)]
-    public double QualityTolerance { get; init; } = 0.2;
 
     private static long MachineMegabytes => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 1_048_576;
 }

@@ -23,7 +23,7 @@ public sealed class FraudClient(HttpClient http)
 /// <summary>The decision on a payment.</summary>
 /// <param name="PaymentId">The payment's id.</param>
 /// <param name="Decision">"Allow", "Review", "Block" or, if the checkout can ask for 3-D Secure, "StepUp".</param>
-/// <param name="Risk">The estimated risk. Null in decisions from earlier releases.</param>
+/// <param name="Risk">The estimated risk. Null if the decision was stored without it.</param>
 /// <param name="Reasons">The reasons, strongest first.</param>
 /// <param name="AlertId">The alert that the payment raised or joined.</param>
 /// <param name="Degraded">Whether the history of earlier payments was incomplete or unavailable.</param>

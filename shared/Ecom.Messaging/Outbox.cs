@@ -14,8 +14,7 @@ namespace Ecom.Messaging;
 public sealed class Outbox(NpgsqlDataSource database)
 {
     /// <summary>
-    /// Added to the positions of bulk messages. The primary key then sorts them after all live ones, also for the relay
-    /// of an earlier release.
+    /// Added to the positions of bulk messages. The primary key then sorts them after all live ones.
     /// </summary>
     internal const string BulkOffset = "1000000000000000000";
 

@@ -152,7 +152,7 @@ internal sealed class OrderRecord
             });
         }
 
-        var sold = order.Amounts?.ToEntries(order) ?? order.Entries;
+        var sold = order.Entries;
         var (refunds, rest) =
             OrderLedger.Reverse(sold, order.Currency, refunded.ConvertAll(one => one.ToMessage()), cancelledAt);
         var byAction = sold.ToLookup(entry => entry.Action);

@@ -12,11 +12,6 @@ internal sealed record StoredOrder(DateTimeOffset At, string Currency)
 {
     public IReadOnlyList<LedgerEntry> Entries { get; init; } = [];
 
-    /// <summary>The total in the order's currency, as earlier releases stored it.</summary>
-    public long Paid { get; init; }
-
-    public EarlierAmounts? Amounts { get; init; }
-
     public string? Customer { get; init; }
 
     public string? Browser { get; init; }
@@ -64,8 +59,6 @@ internal sealed record StoredRefund(string Id, DateTimeOffset At, Money Total)
 
     public IReadOnlyList<OrderLine> Lines { get; init; } = [];
 
-    public EarlierAmounts? Alone { get; init; }
-
     public Money? Tax { get; init; }
 
     public Money? Shipping { get; init; }
@@ -92,7 +85,7 @@ internal sealed record StoredRefund(string Id, DateTimeOffset At, Money Total)
         EventId = Guid.Empty,
         RefundId = Id,
         Ledger = Entries,
-        Lines = Alone?.ToLines(Total) ?? Lines,
+        Lines = Lines,
         Total = Total,
         Tax = Tax,
         Shipping = Shipping,

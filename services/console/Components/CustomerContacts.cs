@@ -1,7 +1,6 @@
 using Ecom.Api;
 using Ecom.Console.Api;
 using Ecom.Console.Sessions;
-using Ecom.Shops.Privacy;
 
 namespace Ecom.Console.Components;
 

@@ -1,33 +1,29 @@
+using System.ComponentModel;
 using Ecom.Console.Api;
+using Microsoft.Extensions.Caching.Hybrid;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Health;
 
 /// <summary>Checks the services on demand, and shares the result among all open pages.</summary>
-internal sealed class HealthCache(ServiceProbe probe, IOptions<ConsoleOptions> options, TimeProvider clock)
+internal sealed class HealthCache(
+    HybridCache cache, ServiceProbe probe, IOptions<ConsoleOptions> options, TimeProvider clock)
 {
     // Simultaneous checks would stall a small machine, and delay the payments in flight.
     private static readonly TimeSpan _stagger = TimeSpan.FromMilliseconds(40);
 
-    private readonly Lock _lock = new();
-    private Task<ServiceHealth[]>? _check;
-    private long _startedAt;
-
-    public Task<ServiceHealth[]> GetAsync(CancellationToken cancellation)
+    // A page that asks at each interval gets a new result each time.
+    private readonly HybridCacheEntryOptions _lifetime = new()
     {
-        lock (_lock)
-        {
-            // A page's timer may fire slightly early.
-            var isStale = clock.GetElapsedTime(_startedAt) > 0.9 * options.Value.PollInterval;
-            if (_check is null || (_check.IsCompleted && isStale))
-            {
-                _startedAt = clock.GetTimestamp();
-                _check = Task.Run(() => Task.WhenAll(ServiceApi.Services.Select(CheckAsync)), CancellationToken.None);
-            }
+        LocalCacheExpiration = options.Value.PollInterval / 2,
+        Flags = HybridCacheEntryFlags.DisableDistributedCache,
+    };
 
-            return _check.WaitAsync(cancellation);
-        }
-    }
+    public async Task<ServiceHealth[]> GetAsync(CancellationToken cancellation) => (await cache.GetOrCreateAsync(
+        nameof(HealthCache),
+        async _ => new Checked(await Task.WhenAll(ServiceApi.Services.Select(CheckAsync))),
+        _lifetime,
+        cancellationToken: cancellation)).Services;
 
     private async Task<ServiceHealth> CheckAsync(string service, int index)
     {
@@ -36,4 +32,7 @@ internal sealed class HealthCache(ServiceProbe probe, IOptions<ConsoleOptions> o
             ? new ServiceHealth(service, ServiceState.NotConfigured)
             : ServiceHealth.Parse(service, await probe.ReadAsync(service, "health/ready", CancellationToken.None));
     }
+
+    [ImmutableObject(true)]
+    private sealed record Checked(ServiceHealth[] Services);
 }

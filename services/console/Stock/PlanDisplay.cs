@@ -103,7 +103,7 @@ internal static class PlanDisplay
 
     extension(ClearanceOutcome outcome)
     {
-        /// <summary>The revenue without tax, which plans of earlier releases lack.</summary>
+        /// <summary>The revenue without tax, if it was recorded.</summary>
         public long Sales => outcome.NetRevenue ?? outcome.Revenue;
 
         public long UnitsLeft => (long)Math.Round(outcome.Leftover);

@@ -73,8 +73,8 @@ internal static class MatchingTracesQuery
             new
             {
                 Order = query.OrderId is { } order ? References.Order(order) : null,
-                Customer = query.CustomerId is { } customer ? GetCustomer(customer) : null,
-                Refs = query.Id is { } id ? References.Any(id).Union(GetCustomer(id)).ToArray() : null,
+                Customer = query.CustomerId is { } customer ? new[] { GetCustomer(customer) } : null,
+                Refs = query.Id is { } id ? References.Any(id).Append(GetCustomer(id)).ToArray() : null,
                 TraceId = TraceIds.TryNormalise(query.Id, out var traceId) ? traceId : null,
                 query.Failed,
                 query.MinDurationUs,
@@ -86,7 +86,6 @@ internal static class MatchingTracesQuery
             },
             cancellation);
 
-        // The spans that an earlier release stored have the id itself.
-        string[] GetCustomer(string value) => [References.Customer(ids.GetHash(value)), References.Customer(value)];
+        string GetCustomer(string value) => References.Customer(ids.GetHash(value));
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Shops;

@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using System.Text.Json.Serialization;
 using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Prices;

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Ecom.Shops;
 
 namespace Ecom.Forecasting.Launches;

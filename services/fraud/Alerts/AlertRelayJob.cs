@@ -2,7 +2,6 @@ using System.Text;
 using Ecom.Messaging;
 using Ecom.Storage.Jobs;
 using RabbitMQ.Client;
-using RabbitMQ.Client.Exceptions;
 
 namespace Ecom.Fraud.Alerts;
 
@@ -11,7 +10,7 @@ namespace Ecom.Fraud.Alerts;
 /// broker to confirm each one. After a crash between the confirmation and marking the event as published, the event is
 /// published again with the same message id.
 /// </summary>
-internal sealed partial class AlertRelayJob(
+internal sealed class AlertRelayJob(
     EventLogStore events, Broker broker, Leases leases, ILogger<AlertRelayJob> logger)
     : LeasedJob("alert-relay", TimeSpan.FromMilliseconds(250), leases, logger)
 {
@@ -57,36 +56,22 @@ internal sealed partial class AlertRelayJob(
 
     private async Task DeclareAsync(CancellationToken cancellation)
     {
-        await using (var channel = await broker.OpenChannelAsync(cancellation))
-        {
-            await channel.ExchangeDeclareAsync(
-                Exchange, ExchangeType.Topic, durable: true, cancellationToken: cancellation);
-        }
-
         await broker.DeclareRetainingQueueAsync(DeadLetterQueue, cancellation);
-        try
+        var arguments = new Dictionary<string, object?>
         {
-            await using var channel = await broker.OpenChannelAsync(cancellation);
-            var arguments = new Dictionary<string, object?>
-            {
-                ["x-queue-type"] = "quorum",
-                ["x-delivery-limit"] = MaxDeliveries,
-                ["x-dead-letter-exchange"] = string.Empty,
-                ["x-dead-letter-routing-key"] = DeadLetterQueue,
-                ["x-dead-letter-strategy"] = "at-least-once",
-                ["x-overflow"] = "reject-publish",
-            };
-            await channel.QueueDeclareAsync(
-                Queue, durable: true, exclusive: false, autoDelete: false, arguments, cancellationToken: cancellation);
-        }
-        catch (OperationInterruptedException error)
-            when (error.ShutdownReason?.ReplyCode == Constants.PreconditionFailed)
-        {
-            LogOldQueue(Queue, DeadLetterQueue);
-        }
-
-        await using var binding = await broker.OpenChannelAsync(cancellation);
-        await binding.QueueBindAsync(Queue, Exchange, "alert.#", cancellationToken: cancellation);
+            ["x-queue-type"] = "quorum",
+            ["x-delivery-limit"] = MaxDeliveries,
+            ["x-dead-letter-exchange"] = string.Empty,
+            ["x-dead-letter-routing-key"] = DeadLetterQueue,
+            ["x-dead-letter-strategy"] = "at-least-once",
+            ["x-overflow"] = "reject-publish",
+        };
+        await using var channel = await broker.OpenChannelAsync(cancellation);
+        await channel.ExchangeDeclareAsync(
+            Exchange, ExchangeType.Topic, durable: true, cancellationToken: cancellation);
+        await channel.QueueDeclareAsync(
+            Queue, durable: true, exclusive: false, autoDelete: false, arguments, cancellationToken: cancellation);
+        await channel.QueueBindAsync(Queue, Exchange, "alert.#", cancellationToken: cancellation);
     }
 
     // The publish is mandatory: an unroutable alert fails here and is retried after the queue is declared.
@@ -118,10 +103,4 @@ internal sealed partial class AlertRelayJob(
             Encoding.UTF8.GetBytes(logged.Body),
             cancellation);
     }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "Queue {Queue} was created by an earlier version and drops rejected messages. "
-            + "Empty and delete it: it is then created again with {DeadQueue} as its dead-letter queue")]
-    private partial void LogOldQueue(string queue, string deadQueue);
 }

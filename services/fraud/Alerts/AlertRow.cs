@@ -11,13 +11,10 @@ internal sealed record AlertRow
     /// <summary>The number of payments from which an alert is full, so that its outcome fits one message.</summary>
     public const int MaxPayments = 5_000;
 
-    /// <summary>The expected loss. For alerts from earlier releases, it is estimated from the score.</summary>
-    public const string Loss = "coalesce(expected_loss, (score * base_amount)::bigint)";
-
-    public const string Columns = $"""
+    public const string Columns = """
         position, alert_id, state, note, outcome, severity, decision, score, occurrences, base_amount, base_currency,
         dedup_base, window_start, version, acknowledged_at, acknowledged_by, assignee, closed_at, closed_by, last_at,
-        case_id, body, reason_codes, ring_id, ring_customers, merged_into, risk, {Loss} as expected_loss
+        case_id, body, reason_codes, ring_id, ring_customers, merged_into, risk, expected_loss
         """;
 
     public required long Position { get; init; }

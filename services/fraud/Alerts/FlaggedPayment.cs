@@ -30,7 +30,7 @@ internal sealed record FlaggedPayment
     public Guid[] Rings => Campaign is null ? [] : [Campaign.RingId, .. Ring!.Absorbed];
 
     /// <summary>The reasons to show, each sentence once.</summary>
-    public IReadOnlyList<FraudReason> Reasons => [.. ShownReasons.Select(Decision.Reasons).DistinctBy(one => one.Text)];
+    public IReadOnlyList<FraudReason> Reasons => [.. Decision.Reasons.DistinctBy(one => one.Text)];
 
     /// <summary>Returns the alert that the payment raises, without its case.</summary>
     public FraudAlertRaised ToAlert(AlertOptions options) => new()

@@ -1,6 +1,5 @@
 using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Alerts;
 
 namespace Ecom.Fraud.Cases;
 
@@ -35,7 +34,7 @@ internal sealed record CaseRow
             select count(*)::integer as alert_count, coalesce(sum(occurrences), 0)::integer as payment_count,
                 coalesce(max(severity), 0)::smallint as severity, coalesce(sum(base_amount), 0)::bigint as base_amount,
                 min(base_currency) as base_currency, max(ring_customers) as ring_customers,
-                coalesce(sum({AlertRow.Loss}) filter (where alerts.state = 'open' or c.state = 'closed'), 0)::bigint
+                coalesce(sum(expected_loss) filter (where alerts.state = 'open' or c.state = 'closed'), 0)::bigint
                     as expected_loss
             from alerts where alerts.case_id = c.case_id and merged_into is null) a on true
         """;

@@ -33,7 +33,7 @@ internal sealed record Decision
 
     public required double Score { get; init; }
 
-    /// <summary>The probability, expected loss and threshold. Null in decisions from earlier releases.</summary>
+    /// <summary>The probability, expected loss and threshold. Null if the decision was stored without it.</summary>
     public FraudRisk? Risk { get; init; }
 
     /// <summary>Whether to ask for 3-D Secure. The decision then applies if that is not possible.</summary>

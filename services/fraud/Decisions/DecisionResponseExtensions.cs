@@ -18,7 +18,7 @@ internal static class DecisionResponseExtensions
         Risk = decision.Risk,
         StepUp = decision.StepUp,
         ClearedReasons = decision.ClearedReasons,
-        Reasons = ShownReasons.Select(decision.Reasons),
+        Reasons = decision.Reasons,
         DecidedBy = decision.DecidedBy,
         Model = decision.Prediction,
         Policy = decision.Policy,
@@ -36,6 +36,6 @@ internal static class DecisionResponseExtensions
         TraceId = decision.TraceId,
         Degraded = decision.Degraded,
         DegradedBecause = decision.DegradedBecause,
-        Revisions = [.. decision.Revisions.Select(one => one with { Reasons = ShownReasons.Select(one.Reasons) })],
+        Revisions = decision.Revisions,
     };
 }

@@ -12,7 +12,7 @@ internal sealed record DecisionRow
     // The counted flags use a subquery per row. With "not exists", PostgreSQL may scan the whole backlog of an outage.
     public const string Columns = """
         payment_id, order_id, customer_id, amount, currency, base_amount, base_currency, decision, score,
-        reasons::text as reasons, decided_by, packed_vector, vector::text as vector, texts::text as texts,
+        reasons::text as reasons, decided_by, packed_vector, texts::text as texts,
         listed::text as listed, shadow, arrival, backfill, attempted_at, decided_at,
         model_version, model_score, model_anomaly, model_credibility, model_decision, policy, fallback,
         challenger_version, challenger_score, challenger_decision,
@@ -61,8 +61,6 @@ internal sealed record DecisionRow
     public required string DecidedBy { get; init; }
 
     public required byte[]? PackedVector { get; init; }
-
-    public required string? Vector { get; init; }
 
     public required int? ModelVersion { get; init; }
 

@@ -43,7 +43,7 @@ internal sealed class DecisionStore(
 
         var clean = CleanText.Clean(paymentId);
         var row = await database.QuerySingleOrDefaultAsync<DecisionRow>(sql, new { paymentId, clean }, cancellation);
-        return row?.ToDecision(await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation));
+        return row?.ToDecision(await vectors.ReadAsync(row.PackedVector, cancellation));
     }
 
     /// <summary>Returns a payment by any of its ids, or null if it has no decision.</summary>
@@ -172,7 +172,7 @@ internal sealed class DecisionStore(
         while (await reader.ReadAsync(cancellation))
         {
             var row = reader.GetRowParser<DecisionRow>()(reader);
-            var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+            var vector = await vectors.ReadAsync(row.PackedVector, cancellation);
             byId[row.PaymentId].SetStored(row.ToDecision(vector));
         }
 

@@ -88,7 +88,7 @@ internal sealed class RescreeningStore(NpgsqlDataSource database)
     {
         const string Sql = """
             update decisions
-            set packed_vector = @vector, vector = null, new_buyer = @newBuyer, familiar = @familiar,
+            set packed_vector = @vector, new_buyer = @newBuyer, familiar = @familiar,
                 own_card = @ownCard, model_version = @Version, model_score = @Score, model_anomaly = @Anomaly,
                 model_decision = @byModel, fallback = @Fallback
             where payment_id = @PaymentId;

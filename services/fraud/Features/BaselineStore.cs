@@ -33,14 +33,14 @@ internal sealed class BaselineStore(NpgsqlDataSource database, VectorStore vecto
     private async Task AddDayAsync(BaselineLearner learner, DateTime from, CancellationToken cancellation)
     {
         const string Sql = """
-            select payment_id, packed_vector, vector::text, decision = 'Allow' and not step_up, (
+            select payment_id, packed_vector, decision = 'Allow' and not step_up, (
                 select fraud from labels
                 where labels.payment_id = sample.payment_id and source <> 'maturity'
                 order by known_at desc, position desc
                 limit 1)
             from unnest(@hours) as start
             cross join lateral (
-                select payment_id, packed_vector, vector, degraded, decision, step_up from decisions
+                select payment_id, packed_vector, degraded, decision, step_up from decisions
                 where attempted_at >= start and attempted_at < start + interval '1 hour'
                 order by attempted_at
                 limit @MaxPerHour) as sample
@@ -48,20 +48,20 @@ internal sealed class BaselineStore(NpgsqlDataSource database, VectorStore vecto
             """;
 
         var hours = Enumerable.Range(0, 24).Select(hour => from.AddHours(hour)).ToArray();
-        var sample = (await database.QueryAsync<(string Id, byte[]? Packed, string? Json, bool Allowed, bool? Fraud)>(
+        var sample = (await database.QueryAsync<(string Id, byte[]? Packed, bool Allowed, bool? Fraud)>(
             Sql, new { hours, BaselineLearner.MaxPerHour }, cancellation)).ToDictionary(row => row.Id);
         await using var connection = await database.OpenConnectionAsync(cancellation);
         foreach (var ids in sample.Keys.Chunk(BaselineLearner.MaxPerHour))
         {
             foreach (var payment in await PaymentReader.ReadRowsAsync(connection, ids, cancellation))
             {
-                var (id, packed, json, isAllowed, isFraud) = sample[payment.PaymentId];
+                var (id, packed, isAllowed, isFraud) = sample[payment.PaymentId];
                 if (isFraud ?? !isAllowed)
                 {
                     learner.Exclude(id);
                 }
 
-                learner.Add(PaymentVector.ToCounted(payment), await vectors.ReadAsync(packed, json, cancellation));
+                learner.Add(PaymentVector.ToCounted(payment), await vectors.ReadAsync(packed, cancellation));
             }
         }
     }

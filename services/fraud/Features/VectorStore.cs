@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -11,13 +10,11 @@ namespace Ecom.Fraud.Features;
 /// Converts vectors to and from their packed form in <c>decisions</c>. Their names are stored once in
 /// <c>vector_names</c>.
 /// </summary>
-/// <remarks>Decisions from releases before the packed form store their vector as JSON.</remarks>
 internal sealed class VectorStore(NpgsqlDataSource database)
 {
     // Name lists never change and there is only one per feature change, so they are cached indefinitely.
     private readonly ConcurrentDictionary<VectorNames, int> _numbers = new();
     private readonly ConcurrentDictionary<int, VectorNames> _names = new();
-    private VectorNames? _jsonNames;
 
     /// <summary>Returns the packed form of a vector, after storing its names.</summary>
     public async ValueTask<byte[]> PackAsync(NamedVector vector, CancellationToken cancellation)
@@ -30,15 +27,12 @@ internal sealed class VectorStore(NpgsqlDataSource database)
         return PackedVector.Pack(number, vector.Values);
     }
 
-    /// <summary>Reads a stored vector from either of its two forms.</summary>
-    /// <param name="packed">The <c>packed_vector</c> column.</param>
-    /// <param name="json">The <c>vector</c> column, used if the packed form is null.</param>
-    /// <param name="cancellation">Cancels the lookup of names.</param>
-    public async ValueTask<NamedVector> ReadAsync(byte[]? packed, string? json, CancellationToken cancellation)
+    /// <summary>Reads the column <c>packed_vector</c>.</summary>
+    public async ValueTask<NamedVector> ReadAsync(byte[]? packed, CancellationToken cancellation)
     {
         if (packed is null)
         {
-            return FromJson(json ?? "{}");
+            return new NamedVector(new VectorNames([]), []);
         }
 
         var number = PackedVector.ReadNamesId(packed);
@@ -48,16 +42,6 @@ internal sealed class VectorStore(NpgsqlDataSource database)
         }
 
         return new NamedVector(names, PackedVector.Unpack(packed, names.All.Count));
-    }
-
-    // Rows from one release have the same names, so they share one instance.
-    private NamedVector FromJson(string json)
-    {
-        var numbers = JsonSerializer.Deserialize<Dictionary<string, double?>>(json)!;
-        var names = _jsonNames is { } known && known.All.SequenceEqual(numbers.Keys)
-            ? known
-            : _jsonNames = new VectorNames([.. numbers.Keys]);
-        return new NamedVector(names, [.. numbers.Values.Select(value => value ?? double.NaN)]);
     }
 
     private async Task<int> SaveAsync(VectorNames names, CancellationToken cancellation)

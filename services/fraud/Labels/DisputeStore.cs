@@ -8,11 +8,7 @@ namespace Ecom.Fraud.Labels;
 /// <summary>Stores each state of a dispute as a label, and reads the newest states.</summary>
 internal sealed class DisputeStore(NpgsqlDataSource database, LabelStore labels, TimeProvider clock)
 {
-    /// <summary>The columns of a label. Earlier releases stored no category or status.</summary>
-    public const string Columns = """
-        position, payment_id, dispute_id, coalesce(category, case when fraud then 'fraud' else 'other' end) as category,
-        coalesce(status, 'open') as status, reason, known_at
-        """;
+    public const string Columns = "position, payment_id, dispute_id, category, status, reason, known_at";
 
     private const string Current = $"select {Columns} from labels where source = 'dispute' and not superseded";
 

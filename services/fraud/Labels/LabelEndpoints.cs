@@ -52,7 +52,7 @@ internal static class LabelEndpoints
             return ApiErrors.Invalid("knownAt", "Nothing is known of a payment before it was attempted.");
         }
 
-        // Programs for earlier releases send no dispute id, and have only this route to report a won dispute.
+        // A dispute without an id cannot be updated, so a label is the only way to report that it was won.
         var claim = (request.Fraud == true ? [] : await disputes.ListAsync(request.PaymentId!, cancellation))
             .Where(one => one.ClaimsFraud).MaxBy(one => one.DisputeId is not null);
         if (claim is { DisputeId: not null } && !request.OverrideDispute)

@@ -39,7 +39,7 @@ internal sealed record Label
 
     public required string? Reason { get; init; }
 
-    /// <summary>For a dispute: fraud or other. Null in labels from earlier releases.</summary>
+    /// <summary>For a dispute: fraud or other.</summary>
     public string? Category { get; init; }
 
     /// <summary>For a dispute: warning, inquiry, open, won, lost, closed or refunded.</summary>

@@ -9,7 +9,7 @@ using Npgsql;
 namespace Ecom.Fraud.Labels;
 
 /// <summary>Publishes <see cref="PaymentOutcomeChanged"/> for the stored labels and stopped payments.</summary>
-/// <remarks>It follows the tables, so it covers every writer, including those of earlier releases.</remarks>
+/// <remarks>It follows the tables, so it covers every writer.</remarks>
 internal sealed class OutcomeWriter(NpgsqlDataSource database, Outbox outbox) : IRestoreStep
 {
     private const int BatchSize = 500;

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Ecom.Shops.Cleaning;
 
 namespace Ecom.Fraud.Lists;
 
@@ -13,7 +12,7 @@ internal sealed class ListIndex
     private ListIndex(FrozenDictionary<string, Listing[]> byValue) => _byValue = byValue;
 
     public static ListIndex Create(IEnumerable<ListedValue> values) => new(values
-        .SelectMany(value => (value.Spellings ?? []).Prepend(value.Normalized).Select((key, index) => (
+        .SelectMany(value => (value.Spellings ?? []).Prepend(value.Value).Select((key, index) => (
             Key: key,
             Listing: new Listing(
                 value.List,
@@ -89,10 +88,4 @@ internal sealed record ListedValue
     public string[]? Spellings { get; init; }
 
     public required DateTimeOffset? ExpiresAt { get; init; }
-
-    /// <summary>
-    /// The value in the form that payments use. Entries from older releases are stored without normalization.
-    /// </summary>
-    public string Normalized =>
-        CleanText.Clean(Value) is { } clean && ListedText.Normalize(Entity, clean) is { } plain ? plain : Value;
 }

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using Ecom.Api;
 using Ecom.Contracts.Customers;
-using Ecom.Shops.Privacy;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;

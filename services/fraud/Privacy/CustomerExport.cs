@@ -65,7 +65,7 @@ internal sealed record CustomerPayment(
     public static CustomerPayment From(Decision made) => new(
         made.PaymentId, made.OrderId, made.AttemptedAt, made.Amount.BaseAmount, made.Amount, made.Succeeded, made.Texts,
         made.LateResult == BankResult.None ? null : made.LateResult, made.Action, made.StepUp, made.Score,
-        ShownReasons.Select(made.Reasons), made.DecidedAt, made.DecidedBy, made.Prediction, made.Revisions,
+        made.Reasons, made.DecidedAt, made.DecidedBy, made.Prediction, made.Revisions,
         made.Backfill);
 }
 

@@ -164,12 +164,8 @@ internal sealed record RebuildPosition
     /// <summary>The number of log events read.</summary>
     public long Events { get; init; }
 
-    /// <summary>
-    /// Parses a stored position. One written by an earlier release restarts from the beginning, which counts nothing
-    /// twice.
-    /// </summary>
     public static RebuildPosition Parse(string? stored) =>
-        stored is ['{', ..] ? JsonSerializer.Deserialize<RebuildPosition>(stored)! : new RebuildPosition();
+        stored is null ? new RebuildPosition() : JsonSerializer.Deserialize<RebuildPosition>(stored)!;
 
     public string Encode() => JsonSerializer.Serialize(this);
 

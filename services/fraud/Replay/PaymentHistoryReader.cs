@@ -60,7 +60,7 @@ internal sealed class PaymentHistoryReader(
                     cards[row.Card] = card = cards.Count;
                 }
 
-                var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+                var vector = await vectors.ReadAsync(row.PackedVector, cancellation);
                 yield return row.ToLine(card, vector, await sets.FindAsync(row.DecidedBy, cancellation));
             }
 
@@ -79,7 +79,7 @@ internal sealed class PaymentHistoryReader(
         NpgsqlConnection connection, DateTime at, string after, DateTimeOffset? to, CancellationToken cancellation)
     {
         const string Sql = $"""
-            select payment_id, attempted_at, packed_vector, vector::text as vector, decided_by,
+            select payment_id, attempted_at, packed_vector, decided_by,
                 coalesce((revisions -> 0 ->> 'score')::float8, score) as score,
                 case when model_version is not null then texts::text end as texts_beside_model, listed::text as listed,
                 {DecisionRow.NeverPaid} as refused,
@@ -109,8 +109,6 @@ internal sealed class PaymentHistoryReader(
         public required DateTime AttemptedAt { get; init; }
 
         public required byte[]? PackedVector { get; init; }
-
-        public required string? Vector { get; init; }
 
         public required string DecidedBy { get; init; }
 

@@ -34,7 +34,7 @@ internal sealed record ReplayedDecision(
         result.StepUp,
         result.Risk,
         [
-            .. ShownReasons.Select(result.Reasons).Select(reason =>
+            .. result.Reasons.Select(reason =>
                 FormattableString.Invariant($"{reason.Code}{reason.Contribution: +0.0; -0.0}: {reason.Text}")),
         ]);
 }

@@ -24,7 +24,7 @@ internal sealed class ExplanationReader(
             Decision = DecisionResponse.From(decision),
             Reasons =
             [
-                .. ShownReasons.Select(decision.Reasons).Select(reason => new WeightedReason
+                .. decision.Reasons.Select(reason => new WeightedReason
                 {
                     Code = reason.Code,
                     Text = reason.Text,

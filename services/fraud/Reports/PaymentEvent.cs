@@ -34,7 +34,7 @@ internal sealed record PaymentEvent
     /// <summary>Whether the probability was fitted to the shop's own frauds. If not, show the level.</summary>
     public bool Calibrated { get; init; }
 
-    /// <summary>The probability of fraud, from 0 to 1. Null in decisions from earlier releases.</summary>
+    /// <summary>The probability of fraud, from 0 to 1. Null if the decision was stored without it.</summary>
     public double? Probability { get; init; }
 
     /// <summary>The risk score, from 0 to 1.</summary>

@@ -32,7 +32,7 @@ internal sealed class BacktestStore(
         select payment_id, attempted_at, base_amount, decision, decided_by, without_history,
             customer_id, succeeded, policy, cleared_reasons, late_result::text as late_result,
             model_version, model_score, model_anomaly, model_decision,
-            packed_vector, vector::text as vector, texts::text as texts, listed::text as listed,
+            packed_vector, texts::text as texts, listed::text as listed,
             (select fraud from labels
              where labels.payment_id = decisions.payment_id and known_at <= @KnownAt
              order by {LabelStore.Newest} limit 1) as fraud_then,
@@ -94,7 +94,7 @@ internal sealed class BacktestStore(
         foreach (var row in await database.QueryAsync<Row>(
             $"{Decided} where payment_id = any(@ids)", new { ids, KnownAt = DateTime.UnixEpoch }, cancellation))
         {
-            var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+            var vector = await vectors.ReadAsync(row.PackedVector, cancellation);
             payments[row.PaymentId] = row.ToPayment(vector, policy);
         }
 
@@ -118,7 +118,7 @@ internal sealed class BacktestStore(
             commandTimeout: 0);
         await foreach (var row in rows.TakeWhile(_ => memory?.IsFull != true).WithCancellation(cancellation))
         {
-            var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+            var vector = await vectors.ReadAsync(row.PackedVector, cancellation);
             var policy = row.Policy is null ? null : await policies.FindAsync(row.Policy, cancellation);
             test.Add(
                 row.ToPayment(used.AddTo(vector, memory?.Add(row.ToCounted()) ?? []), policy ?? current),
@@ -162,8 +162,6 @@ internal sealed class BacktestStore(
         public required string? ModelDecision { get; init; }
 
         public required byte[]? PackedVector { get; init; }
-
-        public required string? Vector { get; init; }
 
         public required string Texts { get; init; }
 

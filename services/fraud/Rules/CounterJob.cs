@@ -5,7 +5,7 @@ namespace Ecom.Fraud.Rules;
 
 /// <summary>
 /// Fills new counters and removes deleted ones. Once a minute, it also counts the payments of replicas that did not
-/// know a counter, such as those of the previous release.
+/// know a counter yet.
 /// </summary>
 internal sealed class CounterJob(
     CounterCache cache, CounterFillStore store, TimeProvider clock, Leases leases, ILogger<CounterJob> logger)

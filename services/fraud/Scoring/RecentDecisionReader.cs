@@ -33,13 +33,13 @@ internal sealed class RecentDecisionReader(NpgsqlDataSource database, VectorStor
         string[] payments, CancellationToken cancellation)
     {
         const string Sql =
-            "select payment_id, packed_vector, vector::text from decisions where payment_id = any(@payments)";
+            "select payment_id, packed_vector from decisions where payment_id = any(@payments)";
 
         var found = new Dictionary<string, NamedVector>();
-        foreach (var (payment, packed, json) in
-            await database.QueryAsync<(string, byte[]?, string?)>(Sql, new { payments }, cancellation))
+        foreach (var (payment, packed) in
+            await database.QueryAsync<(string, byte[]?)>(Sql, new { payments }, cancellation))
         {
-            found[payment] = await vectors.ReadAsync(packed, json, cancellation);
+            found[payment] = await vectors.ReadAsync(packed, cancellation);
         }
 
         return found;

@@ -136,7 +136,7 @@ internal sealed class AlertWriter(
         PaymentId = decision.PaymentId,
         Decision = decision.Action,
         Score = decision.Score,
-        Reasons = ShownReasons.Select(decision.Reasons),
+        Reasons = decision.Reasons,
         DecidedBy = decision.DecidedBy,
         ScoredAt = decision.DecidedAt,
         ModelVersion = decision.Prediction?.Version,

@@ -177,7 +177,7 @@ internal sealed class EvidenceWriter(
             update decisions
             set customer_id = @CustomerId, is_guest = @IsGuest, anonymous_id = @AnonymousId, card_hash = @CardHash,
                 device_id = @DeviceId, ip_hash = @IpHash, gift_cards = @giftCards, texts = @texts::jsonb,
-                packed_vector = @vector, vector = null, familiar = familiar or @familiar, own_card = @ownCard,
+                packed_vector = @vector, familiar = familiar or @familiar, own_card = @ownCard,
                 degraded = @Degraded
             where payment_id = @PaymentId;
             update labels set published = false where payment_id = @PaymentId and counted is not null

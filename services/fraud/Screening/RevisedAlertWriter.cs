@@ -180,7 +180,7 @@ internal sealed class RevisedAlertWriter(
             ? revised.Action
             : new[] { revised.Action, Enum.Parse<FraudDecision>(alert.Decision) }.Max();
         var (now, score) = (revised.Revisions[^1].At, Math.Max(alert.Score, revised.Score));
-        var reasons = ShownReasons.Select(revised.Reasons);
+        var reasons = revised.Reasons;
         var updated = await connection.QuerySingleAsync<AlertRow>(
             Update,
             new

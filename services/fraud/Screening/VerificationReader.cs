@@ -30,7 +30,7 @@ internal sealed class VerificationReader(
         var items = new List<VerifiedDecision>();
         foreach (var row in rows)
         {
-            var vector = await vectors.ReadAsync(row.PackedVector, row.Vector, cancellation);
+            var vector = await vectors.ReadAsync(row.PackedVector, cancellation);
             var decision = row.ToDecision(vector);
             var first = decision.GetFirst();
             var isRepeatable = decision.HasFirstVector && first.Prediction?.Credibility is null;

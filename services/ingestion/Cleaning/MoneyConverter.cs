@@ -1,6 +1,5 @@
 using Ecom.Api;
 using Ecom.Contracts;
-using Ecom.Shops;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Cleaning;

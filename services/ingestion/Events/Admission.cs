@@ -45,7 +45,7 @@ internal sealed partial class Admission(
         }
 
         // A body of unknown length may reach the limit. A body that exceeds it is never read.
-        var max = options.Value.MaxBatchBytes;
+        var max = IngestionOptions.MaxBatchBytes;
         var length = http.Request.Headers.ContentEncoding.Count == 0 ? http.Request.ContentLength : null;
         bytes = Math.Min(length ?? max, max);
         if (Interlocked.Add(ref _bytes, bytes) <= options.Value.MaxBytesInFlight)

@@ -170,7 +170,7 @@ internal sealed class EventGroupWriter(
         var rejected = events.Where(one => one.Rejection is { } why && why != ErasedEventCheck.Old);
         accepted = await consents.ApplyAsync(connection, accepted, rejected.Select(one => one.Read), cancellation);
 
-        // A customer who is sent again may have a key that was removed, or that an earlier release did not derive.
+        // A customer who is sent again may have a key that is not stored, for example because it was removed.
         var repeated = events.Where(one => one is { IsOpen: false, Rejection: null, Read.Keys.Count: > 0 });
         await customers.AddKeysAsync(connection, [.. accepted, .. repeated.Select(one => one.Read)], cancellation);
         await GuestStore.AddAsync(connection, personal, accepted, cancellation);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Postgres;
@@ -8,24 +7,18 @@ namespace Ecom.Ingestion.Events;
 
 /// <summary>Deduplicates events using the tables message_keys, payment_keys and business_keys.</summary>
 /// <remarks>A message id outlives an erasure and may name a person, so only its keyed hash is stored.</remarks>
-internal sealed class EventKeyStore(NpgsqlDataSource database, PersonalData personal)
+internal sealed class EventKeyStore(PersonalData personal)
 {
-    private const int PagesPerBatch = 64;
-
-    // Earlier releases stored the id itself.
-    private const string IsNew =
-        "(select true from message_keys old where old.client = i.client and old.message_id = i.plain_id) is null";
-
     // Claims message ids, then the business ids of new messages. Returns the events with a key that was already
     // claimed.
-    private const string ClaimAll = $"""
+    private const string ClaimAll = """
         with incoming as (
-            select * from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds, @PlainIds, @Contents)
-                as i (client, message_id, event_id, kind, id, plain_id, content)
+            select * from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds, @Contents)
+                as i (client, message_id, event_id, kind, id, content)
         ),
         fresh as (
             insert into message_keys (client, message_id, event_id, content)
-            select client, message_id, event_id, content from incoming i where {IsNew} order by client, message_id
+            select client, message_id, event_id, content from incoming order by client, message_id
             on conflict do nothing
             returning event_id
         ),
@@ -52,37 +45,6 @@ internal sealed class EventKeyStore(NpgsqlDataSource database, PersonalData pers
 
     /// <summary>Returns the form in which a message id is stored.</summary>
     public string Hash(string messageId) => $"#{personal.Hash(PersonalKind.Message, messageId)}";
-
-    /// <summary>Replaces the plain message ids in one partition with their hashes, a few pages at a time.</summary>
-    public async Task HashStoredAsync(string table, CancellationToken cancellation)
-    {
-        const string Size = "select pg_relation_size(@table::regclass) / current_setting('block_size')::bigint";
-        var read = $"""
-            select distinct message_id from {table}
-            where ctid >= format('(%s,0)', @page::bigint)::tid and ctid < format('(%s,0)', @end::bigint)::tid
-                and (length(message_id) <> 33 or message_id !~ '^#[0-9a-f]+$')
-            """;
-        var replace = $"""
-            with plain as (
-                delete from {table}
-                where ctid >= format('(%s,0)', @page::bigint)::tid and ctid < format('(%s,0)', @end::bigint)::tid
-                    and (select @hashes::jsonb) ->> message_id is not null
-                returning client, (select @hashes::jsonb) ->> message_id, event_id, original_id)
-            insert into message_keys (client, message_id, event_id, original_id)
-            select * from plain on conflict do nothing
-            """;
-
-        var pages = await database.ExecuteScalarAsync<long>(Size, new { table }, cancellation);
-        for (var page = 0L; page < pages; page += PagesPerBatch)
-        {
-            var end = page + PagesPerBatch;
-            if (await database.QueryAsync<string>(read, new { page, end }, cancellation) is [_, ..] ids)
-            {
-                var hashes = JsonSerializer.Serialize(ids.ToDictionary(id => id, Hash));
-                await database.ExecuteAsync(replace, new { page, end, hashes }, cancellation);
-            }
-        }
-    }
 
     /// <summary>Claims the events' keys in the open transaction. No two of the events may share a key.</summary>
     /// <returns>The original event for each of those whose key was taken.</returns>
@@ -140,12 +102,11 @@ internal sealed class EventKeyStore(NpgsqlDataSource database, PersonalData pers
     private async Task<HashSet<Guid>> ClaimMessagesAsync(
         NpgsqlConnection connection, IReadOnlyCollection<ReadEvent> events, CancellationToken cancellation)
     {
-        const string Sql = $"""
+        const string Sql = """
             insert into message_keys (client, message_id, event_id, content)
             select client, message_id, event_id, content
-            from unnest(@Clients, @MessageIds, @EventIds, @PlainIds, @Contents)
-                as i (client, message_id, event_id, plain_id, content)
-            where {IsNew}
+            from unnest(@Clients, @MessageIds, @EventIds, @Contents)
+                as i (client, message_id, event_id, content)
             order by client, message_id
             on conflict do nothing
             returning event_id
@@ -164,14 +125,11 @@ internal sealed class EventKeyStore(NpgsqlDataSource database, PersonalData pers
         const string Sql = """
             select i.event_id, coalesce(m.original_id, b.event_id, m.event_id),
                 case when m.event_id = i.event_id then b.content else m.content end
-            from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds, @PlainIds)
-                as i (client, message_id, event_id, kind, id, plain_id)
+            from unnest(@Clients, @MessageIds, @EventIds, @Kinds, @BusinessIds)
+                as i (client, message_id, event_id, kind, id)
             left join lateral (
                 select event_id, original_id, content from message_keys
                 where client = i.client and message_id = i.message_id
-                union all
-                select event_id, original_id, content from message_keys
-                where client = i.client and message_id = i.plain_id
                 limit 1) as m on true
             left join lateral (
                 select event_id, content from payment_keys where i.kind = 'PaymentAttempted' and payment_id = i.id
@@ -189,7 +147,6 @@ internal sealed class EventKeyStore(NpgsqlDataSource database, PersonalData pers
     {
         Clients = events.Select(e => e.Client).ToArray(),
         MessageIds = events.Select(e => Hash(e.MessageKey)).ToArray(),
-        PlainIds = events.Select(e => e.MessageKey).ToArray(),
         EventIds = events.Select(e => e.EventId).ToArray(),
         Kinds = events.Select(e => e.Kind).ToArray(),
         BusinessIds = events.Select(e => e.BusinessId).ToArray(),

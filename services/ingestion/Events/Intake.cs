@@ -60,7 +60,7 @@ internal sealed class Intake(
             return IngestionProblems.Malformed(error.Message);
         }
 
-        var max = EventRoute.GetMaxEvents(context, options.Value.MaxBatchEvents);
+        var max = EventRoute.GetMaxEvents(context, IngestionOptions.MaxBatchEvents);
         if (batch.Events.Count > max)
         {
             return IngestionProblems.TooLarge($"{batch.Events.Count} entries, at most {max} in one request.");

@@ -21,7 +21,7 @@ internal sealed class RequestBodies(IOptions<IngestionOptions> options, IRequest
 
         try
         {
-            var (body, problem) = await ReadRawAsync(context, options.Value.MaxBatchBytes, cancellation);
+            var (body, problem) = await ReadRawAsync(context, IngestionOptions.MaxBatchBytes, cancellation);
             return problem is null ? Decode(body) : (default, problem);
         }
         catch (InvalidDataException)

@@ -72,7 +72,7 @@ internal static class FormatEndpoints
         HttpContext context, Intake intake, IOptions<IngestionOptions> options, CancellationToken cancellation) =>
         intake.ReceiveBatchAsync(
             context,
-            body => GoogleAnalytics.Translate(body, options.Value.MaxBatchEvents),
+            body => GoogleAnalytics.Translate(body, IngestionOptions.MaxBatchEvents),
             intake.ReadEvent,
             cancellation);
 }

@@ -1,12 +1,9 @@
-using Ecom.Ingestion.Events;
-using Ecom.Ingestion.Retention;
 using Ecom.Storage.Jobs;
 
 namespace Ecom.Ingestion.Migrations;
 
-/// <summary>Updates what earlier releases stored. It repeats, because they keep writing during an upgrade.</summary>
+/// <summary>Corrects the guests and the orders of robots that earlier releases stored.</summary>
 internal sealed class EarlierDataJob(
-    EventKeyStore keys,
     EarlierGuestStore guests,
     RobotOrderStore robots,
     Leases leases,
@@ -15,11 +12,6 @@ internal sealed class EarlierDataJob(
 {
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        foreach (var table in RetentionStore.MessageKeys)
-        {
-            await keys.HashStoredAsync(table, cancellation);
-        }
-
         await guests.AssignAsync(cancellation);
         await robots.CorrectAsync(cancellation);
     }

@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using Ecom.Api;
-using Ecom.Shops;
 
 namespace Ecom.Ingestion.Operations;
 

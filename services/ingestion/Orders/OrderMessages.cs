@@ -168,7 +168,7 @@ internal sealed class OrderMessages(ReadEvent cause)
             TraceParent = one.TraceParent,
             TaxSettings = one.TaxSettings,
 
-            // Earlier releases did not store the discount, and not every source of an order states it.
+            // Not every source of an order states it.
             Discount = one.Discount is null ? null : other.Discount ?? one.Discount,
         };
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Ecom.Api;
 
 namespace Ecom.Ingestion.Privacy;
 

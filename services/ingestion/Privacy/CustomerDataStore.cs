@@ -10,7 +10,6 @@ using Ecom.Ingestion.Orders;
 using Ecom.Ingestion.RawLog;
 using Ecom.Ingestion.Undo;
 using Ecom.Messaging;
-using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;

@@ -1,5 +1,4 @@
 using System.ComponentModel.DataAnnotations;
-using Ecom.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;

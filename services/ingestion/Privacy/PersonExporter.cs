@@ -2,7 +2,6 @@ using System.Text.Json;
 using Ecom.Api;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Customers;
-using Ecom.Shops.Privacy;
 using Ecom.Storage.Erasure;
 
 namespace Ecom.Ingestion.Privacy;

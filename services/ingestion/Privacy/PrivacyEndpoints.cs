@@ -9,7 +9,6 @@ using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Imports;
 using Ecom.Ingestion.RawLog;
 using Ecom.Shops.Cleaning;
-using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
 using Microsoft.AspNetCore.Http.HttpResults;

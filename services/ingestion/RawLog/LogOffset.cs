@@ -12,7 +12,7 @@ namespace Ecom.Ingestion.RawLog;
 /// </remarks>
 internal static class LogOffset
 {
-    // During an upgrade, replicas of the previous release are writing. The lock gives each transaction one offset.
+    // Other replicas may be writing. The lock gives each transaction one offset.
     public static CursorFeed Feed { get; } = new("""
         if not is_first_start or exists (select from events) then
             lock table order_keys, only events in share row exclusive mode;

@@ -1,4 +1,3 @@
-using System.ComponentModel.DataAnnotations;
 using Ecom.Profiling.Audiences.References;
 using Ecom.Profiling.Conditions;
 using Ecom.Rules.Evaluation;

@@ -13,7 +13,7 @@ namespace Ecom.Profiling.Audiences;
 internal sealed class EventClockStore(
     NpgsqlDataSource database, AudienceMemberStore members, EventBacklog backlog, Shop shop)
 {
-    /// <summary>Reads the time at which conditions are evaluated. Earlier releases advance only the hour.</summary>
+    /// <summary>Reads the time at which conditions are evaluated.</summary>
     public const string Read = "select greatest(hour, advanced_to) from audience_clock";
 
     private const string Mark = """

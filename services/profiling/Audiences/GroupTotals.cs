@@ -7,7 +7,7 @@ namespace Ecom.Profiling.Audiences;
 /// </summary>
 internal sealed record GroupTotals(int Customers, int Buyers, double Spent, double Net, double Squares)
 {
-    /// <summary>Selects is_control and the totals as JSON from the rows "own", which have the columns of Kept.</summary>
+    /// <summary>Selects each group's totals as JSON from "own", which has is_control and what was kept.</summary>
     public const string Sums = """
         select is_control, jsonb_build_object(
             'customers', count(*), 'buyers', count(spent), 'spent', coalesce(sum(spent), 0),

@@ -3,7 +3,6 @@ using Ecom.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Shops;
-using Ecom.Shops.Privacy;
 
 namespace Ecom.Profiling.Audiences;
 

@@ -10,7 +10,7 @@ namespace Ecom.Profiling.Behaviour;
 /// <summary>Stores the catalogue, and notes the changes that matter to audiences in <c>changed_products</c>.</summary>
 internal sealed class ProductStore(NpgsqlDataSource database)
 {
-    // The same version is written again, because an earlier release may have stored only some of its columns.
+    // The same version is written again, so that a replay completes its columns.
     private const string Sql = $"""
         select {Planner.OnePlan};
         with saved as (

@@ -1,5 +1,4 @@
 using Ecom.Contracts.Payments;
-using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Events;
 using Ecom.Rules.Syntax;
 using Ecom.Storage.Postgres;
@@ -10,6 +9,8 @@ namespace Ecom.Profiling.Conditions;
 /// <summary>Warns of events, properties and products in a condition that the shop has never sent.</summary>
 internal static class EventNoteReader
 {
+    private const string IsReadingLog = "select exists (select from log_fill where stage in ('products', 'events'))";
+
     private const int MaxChecks = 20;
     private const int RecentEvents = 10_000;
 
@@ -49,7 +50,7 @@ internal static class EventNoteReader
 
         var usesCart = EventFunctions.CartFields.Any(one => condition.Contains(one.Name, StringComparison.Ordinal));
         if ((used.Length > 0 || usesCart)
-            && await database.ExecuteScalarAsync<bool>(LogFillStore.IsReading, null, cancellation))
+            && await database.ExecuteScalarAsync<bool>(IsReadingLog, null, cancellation))
         {
             notes.Add("Events from before the upgrade are still being read, so the result may be incomplete.");
         }

@@ -48,7 +48,7 @@ internal sealed class EventStore(NpgsqlDataSource database, TimeProvider clock)
             do update set is_in_totals = false where events.is_in_totals
             """);
 
-    /// <summary>Adds events from the log, which an earlier release has counted without storing them.</summary>
+    /// <summary>Adds events from the log, which are already in the totals.</summary>
     /// <param name="batch">The batch.</param>
     /// <param name="messages">The messages.</param>
     /// <param name="erased">The people to leave out.</param>

@@ -168,10 +168,10 @@ internal sealed record Scoring
 
     public DateTimeOffset ScoredAt { get; init; }
 
-    /// <summary>The model that was fitted for this run, or null if an earlier release made the run.</summary>
+    /// <summary>The model that was fitted for this run, or null if the run must be repeated.</summary>
     public RepeatModel? RepeatModel { get; init; }
 
-    /// <summary>The model for customers without an order, or null if an earlier release made the run.</summary>
+    /// <summary>The model for customers without an order, or null if the run must be repeated.</summary>
     public FirstOrderModel? FirstOrderModel { get; init; }
 
     /// <summary>The shop's margin, or null if its costs are unknown.</summary>

@@ -38,7 +38,7 @@ internal sealed partial class RuleJob(
     private async Task MineAsync(RuleRun run, CancellationToken cancellation)
     {
         var started = Stopwatch.GetTimestamp();
-        var orders = await store.ReadOrdersAsync(options.Value.RuleDays, options.Value.MaxRuleOrders, cancellation);
+        var orders = await store.ReadOrdersAsync(ProfilingOptions.RuleDays, options.Value.MaxRuleOrders, cancellation);
         var products = await store.ReadProductsAsync(orders.SelectMany(order => order.Products), cancellation);
         var mined = miner.Mine(orders, products, cancellation);
         var exact = mined.Rules.Count(rule => rule is

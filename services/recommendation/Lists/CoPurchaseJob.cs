@@ -41,7 +41,7 @@ internal sealed class CoPurchaseJob(
     private async Task CountAsync(long newest, CancellationToken cancellation)
     {
         var read = await baskets.ReadBasketsAsync(
-            options.Value.TogetherDays, CoPurchaseLists.MaxBasketSize, CoPurchaseLists.MaxBaskets, cancellation);
+            ListSettings.TogetherDays, CoPurchaseLists.MaxBasketSize, CoPurchaseLists.MaxBaskets, cancellation);
         using var stream = new MemoryStream();
         lists.Count(read, options.Value.ToListSettings(), cancellation).Write(stream);
         await baskets.WriteCoPurchasesAsync(newest, stream.ToArray(), cancellation);

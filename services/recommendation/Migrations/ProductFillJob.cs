@@ -1,13 +1,12 @@
 using Ecom.Contracts.Catalogue;
 using Ecom.Messaging;
-using Ecom.Recommendation.Products;
 using Ecom.Storage.Jobs;
 
 namespace Ecom.Recommendation.Migrations;
 
 /// <summary>Reads the catalogue from ingestion, for the fields that earlier releases did not store.</summary>
 internal sealed class ProductFillJob(
-    CatalogueStore store,
+    ProductFillStore store,
     IServiceProvider services,
     IConfiguration configuration,
     Leases leases,

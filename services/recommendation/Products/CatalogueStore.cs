@@ -72,53 +72,6 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
     public Task UpsertAsync(ProductChanged product, CancellationToken cancellation) =>
         _batches.WriteAsync(product, cancellation);
 
-    /// <summary>Returns the database's time if products that an earlier release stored lack facts, or null.</summary>
-    public Task<DateTime?> FindIncompleteAsync(CancellationToken cancellation) =>
-        database.ExecuteScalarAsync<DateTime?>(
-            """
-            select clock_timestamp() from installation
-            where lacks_product_details or lacks_descriptions
-                or exists (select from products where listing_version < version)
-            """,
-            null,
-            cancellation);
-
-    /// <summary>Adds the missing facts to a stored product. Its stock stays as it is.</summary>
-    public Task FillAsync(ProductChanged product, CancellationToken cancellation) => database.ExecuteAsync(
-        """
-        update products
-        set group_name = case when details is null then @GroupName else group_name end,
-            details = coalesce(details, @Details::json),
-            description_terms = coalesce(description_terms, @DescriptionTerms), updated_at = clock_timestamp()
-        where product_id = @ProductId
-            and (details is null or (description_terms is null and cardinality(@DescriptionTerms) > 0));
-        update products
-        set listed = @Listed, backorders_allowed = @BackordersAllowed, display_price = @DisplayPrice,
-            listing_version = version, updated_at = clock_timestamp()
-        where product_id = @ProductId and listing_version < version and version <= @Version
-        """,
-        new
-        {
-            product.ProductId,
-            product.Version,
-            product.GroupName,
-            product.Listed,
-            product.BackordersAllowed,
-            DisplayPrice = product.DisplayPrice?.BaseAmount,
-            Details = ProductDetails.Serialize(product),
-            DescriptionTerms = Terms.FromDescription(product.Description),
-        },
-        cancellation);
-
-    /// <summary>Ends a fill that began at the given time. Products that ingestion lacks stay as they are.</summary>
-    public Task CompleteFillAsync(DateTime began, CancellationToken cancellation) => database.ExecuteAsync(
-        """
-        update installation set lacks_product_details = false, lacks_descriptions = false;
-        update products set listing_version = version where listing_version < version and updated_at < @began
-        """,
-        new { began },
-        cancellation);
-
     /// <summary>Returns the products changed since the given database time, and the current database time.</summary>
     public async Task<(List<(string ProductId, DateTime UpdatedAt)> Changed, DateTimeOffset Now)> ReadChangedAsync(
         DateTimeOffset since, CancellationToken cancellation)
@@ -136,15 +89,12 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
 
     public Task<List<CatalogueProduct>> ReadAsync(string[] ids, CancellationToken cancellation)
     {
-        // An earlier release activates a product without setting its times.
         const string Sql = """
             select product_id, version, name, brand, category, price, currency, stock, active,
                    available_from, available_until, attributes, group_id, other_categories, image_url, url,
                    group_name, convert_to(details::text, 'UTF8') as details, description_terms,
                    listed, backorders_allowed, display_price,
-                   coalesce(left_over <= 0, false) as sold_out,
-                   coalesce(added_at, case when active then timestamptz 'epoch' end) as added_at,
-                   coalesce(received_at, case when active then timestamptz 'epoch' end) as received_at
+                   coalesce(left_over <= 0, false) as sold_out, added_at, received_at
             from products
             where product_id = any(@ids)
             """;

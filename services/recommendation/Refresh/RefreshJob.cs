@@ -221,7 +221,7 @@ internal sealed partial class RefreshJob(
     // So the served lists of the same model are copied, which saves scoring every product against every other.
     private async Task WriteSimilarListsAsync(Generation requested, ModelWithIds model, CancellationToken cancellation)
     {
-        var length = options.Value.SimilarLength;
+        var length = ListSettings.SimilarLength;
         var served = await generations.ReadCurrentAsync(cancellation);
         var isSame = (served?.ArtefactSha256, served?.Epoch) == (requested.ArtefactSha256, requested.Epoch);
         foreach (var ids in model.ProductIds.Chunk(BatchSize))

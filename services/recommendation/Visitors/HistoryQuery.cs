@@ -13,12 +13,6 @@ internal static class HistoryQuery
         (select not granted from profiling_consents where visitor like 'c:%' and customer_id = substr(visitor, 3))
         """;
 
-    // Earlier releases stored no time of a view, but the last event was a view if it was nothing else.
-    private const string ViewedAt = """
-        coalesce(viewed_at, case when not bought and not wished and wished_at is null
-            and last_at > coalesce(greatest(cart_at, rated_at), '-infinity') then last_at end)
-        """;
-
     // Pages often add the parent to the cart, and the order then names the variant.
     private const string IsInCart = """
         in_cart and cart_at > @seenSince and not exists (
@@ -47,8 +41,8 @@ internal static class HistoryQuery
                             else {{(int)Interest.Seen}} end
                        order by last_at desc, product_id) filter (where {{IsLiked}}) as interests,
                    array_agg(last_at order by last_at desc, product_id) filter (where {{IsLiked}}) as times,
-                   array_agg(product_id order by {{ViewedAt}} desc, product_id)
-                       filter (where {{IsLiked}} and {{ViewedAt}} is not null) as viewed,
+                   array_agg(product_id order by viewed_at desc, product_id)
+                       filter (where {{IsLiked}} and viewed_at is not null) as viewed,
                    array_agg(product_id) filter (where bought) as bought,
                    array_agg(product_id) filter (where {{VisitorStore.IsDisliked}}) as hidden,
                    array_agg(product_id) filter (where {{IsInCart}}) as carried

@@ -6,9 +6,7 @@ namespace Ecom.Recommendation.Visitors;
 /// <summary>Counts events in <c>product_days</c>, and those that a visitor repeated within a week.</summary>
 internal static class ProductDayWriter
 {
-    /// <summary>
-    /// One more than the maximum of RecommendationOptions.PopularDays, so no setting can need older days.
-    /// </summary>
+    /// <summary>A year and a day.</summary>
     public const int RetentionDays = 366;
 
     /// <summary>Marks the repeated events. Call it before the visitors' histories and orders are written.</summary>

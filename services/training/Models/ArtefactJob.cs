@@ -4,7 +4,7 @@ using Microsoft.Extensions.Options;
 namespace Ecom.Training.Models;
 
 /// <summary>
-/// Copies the files that an earlier release left in this replica's folder into PostgreSQL, and deletes old copies.
+/// Deletes the old copies in this replica's folder. A file that PostgreSQL lacks is stored there first.
 /// </summary>
 internal sealed partial class ArtefactJob(
     ArtefactStore artefacts,
@@ -13,7 +13,6 @@ internal sealed partial class ArtefactJob(
     TimeProvider clock,
     ILogger<ArtefactJob> logger) : PollingCache("the model files", TimeSpan.FromMinutes(1), logger)
 {
-    // During an upgrade, replicas of the previous release still read the folder.
     private static readonly TimeSpan _retention = TimeSpan.FromDays(7);
 
     private readonly HashSet<(string Name, DateTime WrittenAt)> _damaged = [];

@@ -11,7 +11,7 @@ namespace Ecom.Training.Monitoring;
 internal sealed class ModelMonitor(
     ModelStore registry,
     ArtefactStore artefacts,
-    CatalogueSource catalogue,
+    CatalogueStore catalogue,
     DriftStore checks,
     IHttpClientFactory clients,
     TimeProvider clock)

@@ -51,7 +51,7 @@ internal static class QualityCheck
                 var ownVariance = Math.Max(usual.Variance, DesignEffect * single / size);
                 var variance = ownVariance * (1 + ((double)sampleSize / usual.SampleSize));
                 var errors = Normal.InvCDF(0, 1, 1 - (DriftStatistics.FalseAlarmRate / metrics.Length));
-                var tolerated = options.QualityTolerance * Math.Abs(usual.Mean);
+                var tolerated = TrainingOptions.QualityTolerance * Math.Abs(usual.Mean);
                 var chance = errors * Math.Sqrt(variance);
                 limit = usual.Mean + (worse * Math.Max(tolerated, chance));
             }

@@ -41,10 +41,6 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
     public Task UpsertAsync(ProductChanged product, CancellationToken cancellation) =>
         _batches.WriteAsync(product, cancellation);
 
-    /// <summary>Returns the products that were stored by a release that kept fewer facts.</summary>
-    public Task<List<string>> ListIncompleteAsync(CancellationToken cancellation) => database.QueryAsync<string>(
-        "select product_id from products where least(content_version, listing_version) < version", null, cancellation);
-
     /// <summary>Every product, by id.</summary>
     public async Task<IReadOnlyList<CatalogueProduct>> ListAsync(CancellationToken cancellation)
     {

@@ -46,7 +46,7 @@ internal static class Challenge
                     == ReadOptions(finished.Trainer, finished.Run.Options),
             SameArtefact = champion?.ArtefactSha256 == sha256,
             MinimumGain = options.MinimumGain,
-            Tolerance = options.QualityTolerance,
+            Tolerance = TrainingOptions.QualityTolerance,
         });
     }
 

@@ -16,7 +16,7 @@ internal sealed partial class RunExecution(
     RunStore runs,
     ModelStore registry,
     ArtefactFolder artefacts,
-    CatalogueSource catalogue,
+    CatalogueStore catalogue,
     PlacementSource placements,
     VersionWriter registration,
     TrainingProcess process,

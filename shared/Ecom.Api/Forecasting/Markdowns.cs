@@ -46,7 +46,7 @@ public sealed record SkippedProduct(string ProductId, string Reason);
 /// </param>
 public sealed record ClearanceOutcome(long Revenue, double Leftover, double ChanceOfClearing)
 {
-    /// <summary>The revenue without tax, in minor units. It is null in plans of earlier releases.</summary>
+    /// <summary>The revenue without tax, in minor units. It is null if it was not recorded.</summary>
     public long? NetRevenue { get; init; }
 }
 

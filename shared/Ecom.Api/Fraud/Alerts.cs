@@ -32,7 +32,7 @@ public sealed record Alert
     /// <summary>The highest score of its payments, in [0, 1].</summary>
     public required double Score { get; init; }
 
-    /// <summary>The risk of the payment with the highest expected loss. Null in alerts from earlier releases.</summary>
+    /// <summary>The risk of the payment with the highest expected loss. Null if it was not recorded.</summary>
     public required FraudRisk? Risk { get; init; }
 
     /// <summary>The expected loss if the shop takes all its payments, in minor units of the base currency.</summary>

@@ -17,7 +17,7 @@ public abstract record DecisionDetails
     /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
-    /// <summary>The probability, expected loss and threshold. Null in decisions from earlier releases.</summary>
+    /// <summary>The probability, expected loss and threshold. Null if the decision was stored without it.</summary>
     public FraudRisk? Risk { get; init; }
 
     /// <summary>Whether the checkout was asked for 3-D Secure and has not reported a result.</summary>
@@ -173,7 +173,7 @@ public sealed record DecisionRevision
     /// <summary>The risk score, from 0 to 1.</summary>
     public required double Score { get; init; }
 
-    /// <summary>The probability, expected loss and threshold. Null in decisions from earlier releases.</summary>
+    /// <summary>The probability, expected loss and threshold. Null if the decision was stored without it.</summary>
     public FraudRisk? Risk { get; init; }
 
     /// <summary>The reasons, strongest first.</summary>

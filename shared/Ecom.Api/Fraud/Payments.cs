@@ -39,7 +39,7 @@ public sealed record DecisionSummary
     /// <summary>Whether the probability was fitted to the shop's own frauds. If not, show the level.</summary>
     public bool Calibrated { get; init; }
 
-    /// <summary>The probability of fraud, from 0 to 1. Null in decisions from earlier releases.</summary>
+    /// <summary>The probability of fraud, from 0 to 1. Null if the decision was stored without it.</summary>
     public required double? Probability { get; init; }
 
     /// <summary>The expected loss in minor units of the base currency, or null if there is no probability.</summary>

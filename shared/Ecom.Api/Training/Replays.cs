@@ -55,7 +55,7 @@ public sealed record ReplayRow
     /// <summary>One of ahead, level, behind and too-few (under 50 visitors).</summary>
     public required string Verdict { get; init; }
 
-    /// <summary>The same comparison in mean reciprocal rank. It is null in replays of earlier releases.</summary>
+    /// <summary>The same comparison in mean reciprocal rank. It is null if it was not recorded.</summary>
     public ReplayComparison? Mrr { get; init; }
 }
 

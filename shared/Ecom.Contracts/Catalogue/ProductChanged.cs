@@ -83,9 +83,6 @@ public sealed record ProductChanged
     /// </summary>
     public DateTimeOffset? StockReportedAt { get; init; }
 
-    /// <summary>Deprecated. Use <see cref="StockReportedAt"/>, which has the same value.</summary>
-    public DateTimeOffset? StockToldAt { get => StockReportedAt; init => StockReportedAt ??= value; }
-
     /// <summary>
     /// True if only the stock differs from the previous version, so a consumer that ignores stock can skip the message.
     /// </summary>

@@ -87,11 +87,11 @@ public sealed record FraudAlertRaised
 
     /// <summary>
     /// The entity, leading reason and window start, for example "device:d-7|device_ring|2026-03-01T10:01:30Z". Payments
-    /// with the same entity and reason within the window join the alert. Null in alerts from earlier versions.
+    /// with the same entity and reason within the window join the alert. Null if the alert was stored without it.
     /// </summary>
     public string? DedupKey { get; init; }
 
-    /// <summary>The alert's urgency; null in alerts from earlier versions.</summary>
+    /// <summary>The alert's urgency; null if it was not recorded.</summary>
     public FraudSeverity? Severity { get; init; }
 
     /// <summary>The number of payments in the alert, which is 1 when it is raised.</summary>
@@ -135,6 +135,6 @@ public sealed record FraudAlertRaised
     /// </summary>
     public int? RingCustomers { get; init; }
 
-    /// <summary>The payment's probability of fraud and expected loss; null in messages from earlier versions.</summary>
+    /// <summary>The payment's probability of fraud and expected loss; null if it was not recorded.</summary>
     public FraudRisk? Risk { get; init; }
 }

@@ -23,7 +23,7 @@ public sealed record FraudAlertUpdated
 
     /// <summary>
     /// The kind of change: "occurred", "escalated", "acknowledged", "assigned", "resolved", "reopened", "merged",
-    /// "revised" or "disputed". Null in updates from earlier versions.
+    /// "revised" or "disputed". Null if the update was stored without it.
     /// </summary>
     public string? Change { get; init; }
 

@@ -32,6 +32,6 @@ public sealed record FraudCaseClosed
     /// <summary>The note entered when the case was closed; null if there is none.</summary>
     public string? Note { get; init; }
 
-    /// <summary>The payments of the case; null in messages from earlier versions.</summary>
+    /// <summary>The payments of the case; null if it was not recorded.</summary>
     public IReadOnlyList<FraudPayment>? Payments { get; init; }
 }

@@ -6,7 +6,7 @@ public sealed record FraudRisk
     /// <summary>The estimated probability of fraud, from 0 to 1.</summary>
     public required double Probability { get; init; }
 
-    /// <summary>The risk in a word: "low", "elevated" or "high". Null in decisions from earlier releases.</summary>
+    /// <summary>The risk in a word: "low", "elevated" or "high". Null if the decision was stored without it.</summary>
     public string? Level { get; init; }
 
     /// <summary>Whether the probability was fitted to the shop's own frauds. If not, show the level.</summary>

@@ -27,7 +27,7 @@ public sealed record PaymentScored
     /// <summary>Why only rules were used although a model exists; null if there was no fallback.</summary>
     public string? Fallback { get; init; }
 
-    /// <summary>The payment's probability of fraud and expected loss; null in messages from earlier versions.</summary>
+    /// <summary>The payment's probability of fraud and expected loss; null if it was not recorded.</summary>
     public FraudRisk? Risk { get; init; }
 
     /// <summary>

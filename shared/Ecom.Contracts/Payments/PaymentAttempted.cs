@@ -52,7 +52,7 @@ public sealed record PaymentAttempted
 
     /// <summary>
     /// The keyed hash of the e-mail address in normalised form, which is the same for all spellings of one mailbox;
-    /// null if unknown, and in messages from earlier versions.
+    /// null if unknown.
     /// </summary>
     public string? MailboxHash { get; init; }
 

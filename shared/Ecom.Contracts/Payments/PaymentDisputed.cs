@@ -18,11 +18,11 @@ public sealed record PaymentDisputed
     /// <summary>The sender's id of the dispute. Its newest report wins. Null if not provided.</summary>
     public string? DisputeId { get; init; }
 
-    /// <summary>"fraud" or "other"; null without a reason, and in messages from earlier versions.</summary>
+    /// <summary>"fraud" or "other"; null without a reason.</summary>
     public string? Category { get; init; }
 
     /// <summary>
-    /// "warning", "inquiry", "open", "won", "lost", "closed" or "refunded"; null in messages from earlier versions.
+    /// "warning", "inquiry", "open", "won", "lost", "closed" or "refunded"; null if it was not recorded.
     /// </summary>
     public string? Status { get; init; }
 

@@ -5,7 +5,6 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Ecom.Api;
-using Ecom.Shops;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 

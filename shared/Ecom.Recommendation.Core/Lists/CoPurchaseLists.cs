@@ -54,7 +54,7 @@ internal sealed class CoPurchaseLists(Catalogue catalogue)
         return CoPurchase.Fit(
             Interactions.Create(count, ids.Count, [.. rows], [.. items]),
             ids.Ids,
-            new CoPurchaseOptions { Neighbours = settings.SimilarLength, MinTogether = settings.TogetherMinBaskets },
+            new() { Neighbours = ListSettings.SimilarLength, MinTogether = settings.TogetherMinBaskets },
             cancellation);
     }
 

@@ -5,7 +5,7 @@ using Ecom.Algorithms.Recommendation;
 namespace Ecom.Recommendation.Lists;
 
 /// <summary>What a model brings for the default placements: plain counts of pairs, and the shop's weights.</summary>
-/// <remarks>It follows the model in its artefact, where earlier releases don't look.</remarks>
+/// <remarks>It follows the model in its artefact.</remarks>
 /// <param name="NextViews">The products that were viewed right after each product, by the model's positions.</param>
 /// <param name="CoPurchases">The products that were ordered with each product, by the model's positions.</param>
 internal sealed record ShopMix(PairCounts NextViews, PairCounts CoPurchases)

@@ -35,7 +35,7 @@ internal sealed record CatalogueProduct
     /// <summary>The <see cref="ProductDetails"/> as UTF-8 JSON; null until an upgrade has filled it.</summary>
     public byte[]? Details { get; init; }
 
-    /// <summary>The result of <see cref="Terms.FromDescription"/>; null if an earlier release stored it.</summary>
+    /// <summary>The result of <see cref="Terms.FromDescription"/>; null until an upgrade has filled it.</summary>
     public int[]? DescriptionTerms { get; init; }
 
     /// <summary>The product that has this entry. It is not stored, but set by <see cref="Catalogue"/>.</summary>

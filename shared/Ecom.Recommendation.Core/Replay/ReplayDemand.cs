@@ -9,7 +9,7 @@ namespace Ecom.Recommendation.Replay;
 /// <summary>Counts the visitors of each product and day as the service does, while a replay moves on in time.</summary>
 internal sealed class ReplayDemand(ReplayShop shop)
 {
-    private readonly int _days = Math.Max(shop.Settings.PopularDays, Demand.TrendDays);
+    private readonly int _days = Math.Max(ListSettings.PopularDays, Demand.TrendDays);
     private readonly Dictionary<(int Item, int Day), (int Orders, int Carts, int Views)> _counts = [];
     private readonly HashSet<(int Visitor, int Item, Interest Kind)> _inWeek = [];
     private int _next;
@@ -43,7 +43,7 @@ internal sealed class ReplayDemand(ReplayShop shop)
             }).ToArray();
 
         double[] recency = [.. Enumerable.Range(0, _days).Select(age => 1.0 / (1 + age))];
-        double[] flat = [.. Enumerable.Repeat(1.0, shop.Settings.PopularDays)];
+        double[] flat = [.. Enumerable.Repeat(1.0, ListSettings.PopularDays)];
         var demand = new Demand(
         [
             .. groups.OrderByDescending(one => one.Sum(recency)).Take(Demand.MaxGroups)
@@ -51,7 +51,7 @@ internal sealed class ReplayDemand(ReplayShop shop)
         ]);
         var length = 2 * shop.Settings.ListLength;
         return new SharedLists(
-            demand.GetPopular(shop.Settings.PopularDays, length),
+            demand.GetPopular(ListSettings.PopularDays, length),
             demand.GetTrending(length),
             Demand.TakeBest(groups.Select(one => new ListItem(one.ProductId, one.Sum(flat))), groups.Length));
     }

@@ -43,7 +43,7 @@ internal sealed class ReplayService
         ]);
 
         var (coPurchases, intervals) = (new CoPurchaseLists(_catalogue), new RepurchaseIntervals(_catalogue));
-        var since = cut.AddDays(-shop.Settings.TogetherDays);
+        var since = cut.AddDays(-ListSettings.TogetherDays);
         var lines = shop.Events.Where(one => one.At >= since && one.At < cut && shop.IsPurchase(one)).ToArray();
         var baskets = lines.GroupBy(one => (one.User, one.At), one => shop.ProductIds[one.Item])
             .Select(basket => basket.Distinct().ToArray())
@@ -107,7 +107,7 @@ internal sealed class ReplayService
         foreach (var position in anchors.Select(anchor => _model?.Model.GetPosition(anchor) ?? -1).Where(at => at >= 0))
         {
             _model!.Similar[position] ??=
-                CompactList.Encode(0, _model.Model.SimilarTo(position, _shop.Settings.SimilarLength));
+                CompactList.Encode(0, _model.Model.SimilarTo(position, ListSettings.SimilarLength));
         }
 
         var candidates = Candidates.Begin(_catalogue.Count);

@@ -61,7 +61,7 @@ internal readonly ref partial struct CandidateRetrieval
 
         AddChosen(ref preferred, _state.Cart, catalogue);
 
-        // Habits leave out what was returned, but a state from an earlier release has none.
+        // Habits leave out what was returned, but a state that is being rebuilt has none.
         AddChosen(ref preferred, Activity.Length == 0 ? _state.Bought : [], catalogue);
         for (var at = 0; at < Math.Min(Activity.HabitCount, MaxChosenVariants); at++)
         {

@@ -10,8 +10,7 @@ namespace Ecom.Recommendation.Visitors;
 /// </summary>
 /// <remarks>
 /// An entry is a hash and 32 bits of data, spread over two words whose upper 16 bits are set. The value ends with the
-/// four counts (1 byte each). A release that knows only the state takes the words for hashes that sort after its own,
-/// and ignores the incomplete word at the end. Earlier releases wrote no purchases, and only the last three counts.
+/// four counts (1 byte each). A value whose end has another length is incomplete.
 /// </remarks>
 internal readonly ref struct VisitorActivity
 {
@@ -51,7 +50,7 @@ internal readonly ref struct VisitorActivity
 
     public int PurchaseCount { get; }
 
-    /// <summary>Whether it has all parts. A missing value, or one from an earlier release, must be rebuilt.</summary>
+    /// <summary>Whether it has all parts. Any other value is rebuilt.</summary>
     public bool IsComplete { get; }
 
     /// <summary>Returns one of the products that the visitor interacted with, newest first.</summary>

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Ecom.Api;
-using Ecom.Shops;
 
 namespace Ecom.Storage.Audit;
 

@@ -1,5 +1,4 @@
 using Ecom.Api;
-using Ecom.Shops.Privacy;
 using Ecom.Storage.Customers;
 
 namespace Ecom.Storage.Erasure;

@@ -9,7 +9,8 @@ namespace Ecom.Storage.Jobs;
 /// Manages the <c>leases</c> table, which lets one replica run a job and another take over when it dies.
 /// </summary>
 /// <remarks>
-/// One statement renews all of a replica's leases that have the same duration, three times per duration.
+/// One statement renews all of a replica's leases that have the same duration, three times per duration. An advisory
+/// lock cannot replace a lease: a frozen process still held one after 100 seconds, and PgBouncer doesn't pass them on.
 /// </remarks>
 public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
 {

@@ -51,6 +51,7 @@ public static class PostgresExtensions
         builder.Services.AddSingleton(services => CreateDataSource(configured, services));
         builder.Services.AddSingleton(services => ActivatorUtilities.CreateInstance<Migrator>(services, migrations));
         builder.Services.AddHostedService(services => services.GetRequiredService<Migrator>());
+        builder.Services.AddHostedService<ConversionRunner>();
         builder.Services.AddSingleton<CursorGuard>().AddSingleton(services => new PostgresWatch(
             services.GetRequiredService<CursorGuard>(),
             services.GetRequiredService<NpgsqlDataSource>(),

@@ -1,9 +1,12 @@
 using Ecom.Analytics.Messages;
+using Ecom.Analytics.Migrations;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Profiles;
 using Ecom.Shops;
+using Ecom.Storage.Postgres;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Analytics.ShopMessages;
 
@@ -41,6 +44,8 @@ public sealed class SalesWriterTests(AnalyticsFixture fixture) : AnalyticsTest(f
               "Alone":{"Total":6000,"Lines":[{"Product":"coat","Units":1,"Net":6000}]}}]}
             """;
         await Analytics.ExecuteAsync("insert into orders values ('1', @Stored)", new { Stored });
+        await Analytics.Service.Services.GetRequiredKeyedService<IConversion>(OrderEntryConversion.Name)
+            .ConvertAsync(default);
 
         await WriteAsync(Cancellation("1", Now));
 

@@ -42,7 +42,7 @@ public sealed class MethodTests : IAsyncLifetime
         Assert.All(compared.Methods, one =>
         {
             Assert.Equal((29, 28), (one.Backtest.Origins, one.Days.Count));
-            Assert.InRange(one.Next28Days, one.Next28DaysIntervals.Low80, one.Next28DaysIntervals.High80);
+            Assert.InRange(one.Next28Days, one.Next28DaysIntervals!.Low80, one.Next28DaysIntervals.High80);
         });
         Assert.Equal(before.Days, (await Read.GetForecastAsync("tea")).Days);
     }

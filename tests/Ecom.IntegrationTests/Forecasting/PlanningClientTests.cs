@@ -73,10 +73,11 @@ public sealed class PlanningClientTests
         Assert.Equal((60, 24), (received.Lines[0].Quantity, received.Lines[0].ReceivedQuantity));
         Assert.Empty(await read.GetPurchasesAsync("received").ToListAsync());
 
-        var supplier = new Supplier(Supplier, Supplier, 4, null, null, 6, 1, 1, null);
+        var supplier = await read.GetSuppliersAsync().SingleAsync();
         Assert.Equal(
-            [supplier with { UpdatedAt = placed.PlacedAt, UpdatedBy = "client-ops" }],
-            await read.GetSuppliersAsync().ToListAsync());
+            (Supplier, 4, 6, 1, 1, "client-ops"),
+            (supplier.Name, supplier.LeadTimeDays, supplier.PackSize, supplier.Products, supplier.OpenOrders,
+                supplier.UpdatedBy));
         var health = Assert.Single(await read.GetStockHealthAsync("overstock", Supplier).ToListAsync());
         Assert.Equal(("tea", 5000 + 24, 36), (health.ProductId, health.Stock, health.UnderWay));
         Assert.Equal(5024 / health.ExpectedPerDay, health.DaysOfCover!.Value, 1e-6);
@@ -86,15 +87,18 @@ public sealed class PlanningClientTests
     private static async Task PlanAsync(PlanningClient ops, PlanningClient read)
     {
         var (first, last) = (new DateOnly(2026, 12, 5), new DateOnly(2026, 12, 6));
-        var fair = await ops.SetEventAsync("fair", new EventRequest("other", first, last) { Category = "Drinks" });
-        Assert.Equal(new SalesEvent("fair", "fair", "other", "Drinks", first, last), fair);
+        var fair = await ops.SetEventAsync(
+            "fair", new EventRequest { Kind = "other", FirstDay = first, LastDay = last, Category = "Drinks" });
+        Assert.Equal(("fair", "Drinks", first, last), (fair.Name, fair.Category, fair.FirstDay, fair.LastDay));
         Assert.Equal([fair], await read.GetEventsAsync(last).ToListAsync());
         Assert.Empty(await read.GetEventsAsync(last.AddDays(1)).ToListAsync());
 
-        await ops.PlanPriceAsync("tea", new PlannedPrice(first, 900));
-        Assert.Equal([new PlannedPrice(first, 900)], await read.GetPlannedPricesAsync("tea"));
+        await ops.PlanPriceAsync("tea", first, 900);
+        var planned = Assert.Single(await read.GetPlannedPricesAsync("tea"));
+        Assert.Equal((first, 900), (planned.FirstDay, planned.Price));
 
-        var made = await ops.CorrectAsync("tea", new CorrectionRequest(1.5, first, last, "on television"));
+        var made = await ops.CorrectAsync(
+            "tea", new CorrectionRequest { Factor = 1.5, FirstDay = first, LastDay = last, Reason = "on television" });
         var kept = Assert.Single(await read.GetCorrectionsAsync("tea").ToListAsync());
         Assert.Equal(
             (made.CorrectionId, "tea", 1.5, first, last, "on television", "client-ops", null),

@@ -95,7 +95,8 @@ public sealed class PriceTests : IAsyncLifetime
         Assert.Equal(Units(changed), client.Changed.Units, 1e-6);
         Assert.Equal(promoted.Next28Days, (await planning.GetForecastAsync("tea")).Next28Days);
         var rejected = await Assert.ThrowsAsync<EcomRequestException>(
-            () => planning.SetPromotionAsync("no", new PromotionRequest(0.1, new(2026, 12, 1), new(2026, 12, 2))));
+            () => planning.SetPromotionAsync(
+                "no", new() { Discount = 0.1, FirstDay = new(2026, 12, 1), LastDay = new(2026, 12, 2) }));
         Assert.Equal(403, rejected.Status);
 
         // With an elasticity of −2.4 the price of greatest margin is 6 · 2.4 / 1.4, a little over today's.

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Ecom.Client;
+using Ecom.Api.Forecasting;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;

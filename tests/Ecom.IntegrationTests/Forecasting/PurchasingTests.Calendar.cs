@@ -1,5 +1,5 @@
 using System.Net;
-using Ecom.Client;
+using Ecom.Api.Forecasting;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.PurchasingShop;
 

@@ -1,4 +1,4 @@
-using Ecom.Client;
+using Ecom.Api.Forecasting;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -77,7 +78,8 @@ public sealed partial class PurchasingTests(PurchasingShop shop) : IClassFixture
 
         Assert.DoesNotMatch("<[bi]>", html);
         Assert.Matches(@"(?s)paper Ltd.*Gifu.*Dock 2\sLeeds.*K-1.*&lt;b&gt;Cup.*JPY 3,500<.*A &amp; B", html);
-        Assert.Contains($"paper Ltd,{cup},K-1,\"'=<b>Cup</b>\",,10,350,3500,JPY,2026-12-21", csv, StringComparison.Ordinal);
+        Assert.Contains(
+            $"paper Ltd,{cup},K-1,\"'=<b>Cup</b>\",,10,350,3500,JPY,2026-12-21", csv, StringComparison.Ordinal);
         Assert.Equal(1, (int)(await shop.UploadAsync("purchase-orders", csv))["unchanged"]!);
     }
 

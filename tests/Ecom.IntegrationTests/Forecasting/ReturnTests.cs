@@ -1,3 +1,4 @@
+using Ecom.Api.Forecasting;
 using Ecom.Client;
 using Ecom.Contracts.Orders;
 using Ecom.Forecasting.Returns;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using Dapper;
+using Ecom.Api.Forecasting;
 using Ecom.Contracts;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
@@ -164,14 +165,14 @@ internal sealed class RunningForecasting : IAsyncDisposable
         Service.Services.GetRequiredService<ReorderStore>().ReviseAsync(Clock.Now, CancellationToken.None);
 
     /// <summary>Places a purchase order, which is expected in some days or else after the lead time.</summary>
-    public Task<Client.Purchase> BuyAsync(string product, int quantity, int? days = null) =>
+    public Task<Purchase> BuyAsync(string product, int quantity, int? days = null) =>
         new Client.PlanningClient(Service.CreateClient("ops")).PlacePurchaseAsync(new()
         {
             Lines = [new() { ProductId = product, Quantity = quantity }],
             ExpectedOn = days is { } wait ? DateOnly.FromDateTime(Clock.Now.UtcDateTime).AddDays(wait) : null,
         });
 
-    public Task<Client.Purchase> ReceiveAsync(Client.Purchase order, int total) =>
+    public Task<Purchase> ReceiveAsync(Purchase order, int total) =>
         new Client.PlanningClient(Service.CreateClient("ops"))
             .ReceivePurchaseAsync(order.Number, [new() { LineId = order.Lines[0].LineId, ReceivedQuantity = total }]);
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Api.Forecasting;
-using Ecom.Client;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;

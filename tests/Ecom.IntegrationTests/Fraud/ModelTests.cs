@@ -49,10 +49,7 @@ public sealed partial class ModelTests(ModelFixture fixture) : IClassFixture<Mod
         // Rescoring gives the same result, and a change to one value of the vector is detected.
         Assert.True(await IsSameAsync("decides-1"));
         var changed = new Dictionary<string, double?>(suspicious.Vector) { ["amount"] = 10_001 };
-        await ExecuteAsync($"""
-            update decisions set packed_vector = null, vector = '{JsonSerializer.Serialize(changed)}'
-            where payment_id = 'decides-1'
-            """);
+        await StoredVectors.ReplaceAsync(fixture.First.Services, "decides-1", changed);
         Assert.False(await IsSameAsync("decides-1"));
     }
 

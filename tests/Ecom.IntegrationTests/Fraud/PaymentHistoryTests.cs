@@ -56,15 +56,12 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     [Fact]
-    public async Task Vectors_of_earlier_releases_omit_newer_features()
+    public async Task A_vector_with_other_names_is_read_by_name()
     {
         var decision = await DecideAsync(Payment("old", Day(2002, 1)));
         var then = new Dictionary<string, double?>(decision.Vector) { ["gone"] = 1 };
         then.Remove("amount");
-        await ExecuteAsync($"""
-            update decisions set packed_vector = null, vector = '{JsonSerializer.Serialize(then)}'
-            where payment_id = 'old'
-            """);
+        await StoredVectors.ReplaceAsync(fixture.First.Services, "old", then);
 
         var (head, lines) = await ReadAsync(2002);
 
@@ -214,9 +211,9 @@ public sealed class PaymentHistoryTests(FraudFixture fixture) : IClassFixture<Fr
     }
 
     private Task CopyAsync(string paymentId, int count, int from = 0) => ExecuteAsync($"""
-        insert into decisions (payment_id, amount, currency, base_amount, base_currency, vector, decision, score,
+        insert into decisions (payment_id, amount, currency, base_amount, base_currency, packed_vector, decision, score,
             reasons, decided_by, arrival, backfill, attempted_at, decided_at, texts, listed, shadow)
-        select payment_id || '-' || i, amount, currency, base_amount, base_currency, vector, decision, score,
+        select payment_id || '-' || i, amount, currency, base_amount, base_currency, packed_vector, decision, score,
             reasons, decided_by, arrival, backfill, attempted_at + i % 3 * interval '1 hour', decided_at, texts,
             listed, shadow
         from decisions, generate_series({from + 1}, {from + count}) as i

@@ -19,13 +19,21 @@ namespace Ecom.IntegrationTests.Fraud;
 public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
 {
     [Fact]
-    public async Task Alerts_from_before_windows_and_cases_are_kept_and_can_be_worked()
+    public async Task Old_alerts_can_be_worked_and_list_entries_get_their_normal_form()
     {
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
         OldDatabase.MigrateTo("003", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
         await using var source = NpgsqlDataSource.Create(database.ConnectionString);
         var open = await RaiseAsync(source, "old-1", state: "open", isPublished: false);
         var dismissed = await RaiseAsync(source, "old-2", state: "dismissed", isPublished: true);
+        await using var connection = await source.OpenConnectionAsync();
+        await connection.ExecuteAsync("""
+            insert into lists (name, entity, description, author, created_at)
+            values ('countries', 'billing_country', '', 'ann', now());
+            insert into list_entries (list, value, reason, author, added_at, expires_at)
+            select 'countries', value, value, 'ann', now(), now() + days * interval '1 day'
+            from (values ('GB', 1), ('UK', null), ('de', 1), ('ZZ', 1)) as typed (value, days)
+            """);
 
         await using var fraud = await ServiceHost.StartAsync(
             app => app.AddFraud(),
@@ -38,8 +46,6 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
             });
         using var client = fraud.CreateClient(Scopes.Fraud);
 
-        var old = (await client.GetFromJsonAsync<JsonNode>("/v1/decisions/old-1"))!["features"]!.AsObject();
-        Assert.Equal((2600.5, null), ((double?)old["amount"], (double?)old["card_payments_1h"]));
         var alerts = (await client.GetFromJsonAsync<JsonNode>("/v1/alerts"))!["items"]!.AsArray();
         Assert.Equal([open, dismissed], alerts.Select(alert => (Guid)alert!["raised"]!["alertId"]!));
         Assert.Equal([null, "false_positive"], alerts.Select(alert => (string?)alert!["outcome"]));
@@ -51,11 +57,14 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
         var resolved = await client.PostAsJsonAsync(
             $"/v1/alerts/{open}/resolve", new { outcome = "confirmed_fraud", version = 1 });
         resolved.EnsureSuccessStatusCode();
-        await using var connection = await source.OpenConnectionAsync();
         await Eventually.BeTrueAsync(async () =>
             await connection.QuerySingleAsync<int>("select count(*) from uncounted") == 0);
         Assert.Equal(
             "old-1", await connection.QuerySingleAsync<string>("select payment_id from labels where fraud"));
+        Assert.Equal(
+            ["DE de", "GB UK", "ZZ ZZ"],
+            await connection.QueryAsync<string>(
+                "select value || ' ' || reason from list_entries where list = 'countries' order by 1"));
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using System.Net.Http.Json;
 using Ecom.Api.Ingestion;
-using Ecom.Client;
 using Ecom.Fraud.Privacy;
 using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Fraud;

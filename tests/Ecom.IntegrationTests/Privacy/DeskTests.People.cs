@@ -2,12 +2,10 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Api.Ingestion;
-using Ecom.Client;
 using Ecom.Hosting.Keys;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Events;
 using Ecom.Ingestion.Migrations;
-using Ecom.Ingestion.Retention;
 using Ecom.IntegrationTests.Connectors;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.Storage.Postgres;
@@ -116,10 +114,9 @@ public sealed partial class DeskTests
             insert into buyer_emails
             select 'old-phone', true, now(), email_hash, 'o-earlier' from customers where customer_id = 'old'
             """);
-        AssertAll(await desk.SendAsync(repeat), "status", "duplicate");
         Assert.Equal(1, await CountAsync("ingestion", "message_keys where message_id !~ '^#'"));
 
-        await Task.WhenAll(RetentionStore.MessageKeys.Select(table => keys.HashStoredAsync(table, default)));
+        await new MessageKeyConversion(Get<NpgsqlDataSource>("ingestion"), keys).ConvertAsync(default);
         await Get<EarlierGuestStore>("ingestion").AssignAsync(default);
 
         Assert.Equal(0, await CountAsync("ingestion", "message_keys where message_id !~ '^#'"));

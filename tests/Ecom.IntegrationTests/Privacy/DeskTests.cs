@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Ecom.Api;
 using Ecom.Api.Ingestion;
 using Ecom.Client;
 using Ecom.Contracts.Customers;

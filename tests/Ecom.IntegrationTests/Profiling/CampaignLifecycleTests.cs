@@ -172,8 +172,14 @@ public sealed class CampaignLifecycleTests(Backends backends) : ProfilingFixture
     private async Task<string> CreateAsync(Guid audienceId, DateTimeOffset sendAt)
     {
         using var client = Service.CreateClient("admin");
-        var saved = await new Ecom.Client.CustomerClient(client)
-            .CreateCampaignAsync(new("Offer", audienceId, sendAt, WindowDays: 7, ControlShare: 0.5));
+        var saved = await new Ecom.Client.CustomerClient(client).CreateCampaignAsync(new()
+        {
+            Name = "Offer",
+            AudienceId = audienceId,
+            SendAt = sendAt.UtcDateTime,
+            WindowDays = 7,
+            ControlShare = 0.5,
+        });
         await SettleAsync();
         Assert.Equal(0, await CountAsync("lists where not is_ready"));
         return $"/v1/campaigns/{saved.CampaignId}";

@@ -1,3 +1,4 @@
+using Ecom.Api.Profiling;
 using Ecom.Client;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Profiles;
@@ -61,7 +62,7 @@ public sealed class DerivedAudienceTests(Backends backends) : ProfilingFixture(b
         await AssertRefusedAsync(SaveAsync("Sixth", "in_audience(\"Fifth\")"), 400, "at most 5");
 
         Task EditAsync(string condition, string name = "Buyers") =>
-            Api.UpdateAudienceAsync(buyers, new(name, "marketing", condition, 0.5));
+            Api.UpdateAudienceAsync(buyers, Request(name, condition, 0.5));
     }
 
     [Fact]
@@ -114,11 +115,14 @@ public sealed class DerivedAudienceTests(Backends backends) : ProfilingFixture(b
         .Update(new ShopOptions { TimeZone = "Asia/Kolkata", StoreBirthdays = storeBirthdays });
 
     private async Task<Guid> SaveAsync(string name, string condition, double controlShare = 0) =>
-        (await Api.CreateAudienceAsync(new(name, "marketing", condition, controlShare))).Audience.AudienceId;
+        (await Api.CreateAudienceAsync(Request(name, condition, controlShare))).Audience.AudienceId;
 
     private async Task<string[]> PreviewAsync(string condition) =>
         [.. (await Api.PreviewAudienceAsync("marketing", condition)).Sample.Select(one => one.CustomerId)];
 
     private async Task<string[]> ReadMembersAsync(Guid audience) =>
         await Api.GetAudienceMembersAsync(audience).Select(one => one.CustomerId).ToArrayAsync();
+
+    private static AudienceRequest Request(string name, string condition, double controlShare) =>
+        new() { Name = name, Purpose = "marketing", Condition = condition, ControlShare = controlShare };
 }

@@ -153,7 +153,8 @@ public sealed class MatchedProductTests(Backends backends) : EventConditionFixtu
 
     private async Task<Guid> CreateAsync(string condition)
     {
-        var id = (await Api.CreateAudienceAsync(new($"{Guid.NewGuid()}", "marketing", condition))).Audience.AudienceId;
+        var id = (await Api.CreateAudienceAsync(
+            new() { Name = $"{Guid.NewGuid()}", Purpose = "marketing", Condition = condition })).Audience.AudienceId;
         await SettleAsync();
         return id;
     }
@@ -170,6 +171,6 @@ public sealed class MatchedProductTests(Backends backends) : EventConditionFixtu
     private async Task<string> DescribeAsync(Guid audience) => string.Join(
         ", ",
         from member in await Api.GetAudienceMembersAsync(audience).ToArrayAsync()
-        let products = member.MatchedProducts.Select(product => $" {product.Reason}:{product.ProductId}")
+        let products = (member.MatchedProducts ?? []).Select(product => $" {product.Reason}:{product.ProductId}")
         select member.CustomerId + string.Concat(products));
 }

@@ -39,7 +39,8 @@ public sealed class TemplateTests(Backends backends, IngestionFixture ingestion,
         Assert.All(templates, template => Assert.Null(template.MissingData));
         foreach (var template in templates)
         {
-            await client.CreateAudienceAsync(new(template.Id, "marketing", template.Condition));
+            await client.CreateAudienceAsync(
+                new() { Name = template.Id, Purpose = "marketing", Condition = template.Condition });
         }
 
         Assert.Empty(await FindDifferencesAsync(client, log));

@@ -196,7 +196,7 @@ public sealed class DefaultPlacementTests : IAsyncLifetime
         await SendCatalogueAsync("bulb", "desk", "lamp");
         await _host.PromoteAsync(["lamp", "desk"], ["bulb", "desk"]);
         var lists = _host.Service.Services.GetRequiredService<ListStore>();
-        var (length, computed) = (new ListSettings().SimilarLength, await lists.ReadSimilarAsync(1, ["bulb"]));
+        var (length, computed) = (ListSettings.SimilarLength, await lists.ReadSimilarAsync(1, ["bulb"]));
 
         // No computation gives these lists, and the second is from a setting with another length.
         var marked = CompactList.Encode(length, [new ModelItem(0, 42, -1)]);

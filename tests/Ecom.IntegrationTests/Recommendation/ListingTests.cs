@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Dapper;
-using Ecom.Recommendation.Products;
+using Ecom.Recommendation.Migrations;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -60,7 +60,7 @@ public sealed class ListingTests : IAsyncLifetime
     public async Task A_change_that_an_earlier_release_consumed_is_read_again()
     {
         await _host.SendCatalogueAsync(Product("coat"), Product("cover"));
-        var store = _host.Service.Services.GetRequiredService<CatalogueStore>();
+        var store = _host.Service.Services.GetRequiredService<ProductFillStore>();
         Assert.Null(await store.FindIncompleteAsync(default));
         await using var connection = await _host.ConnectAsync();
         await connection.ExecuteAsync("update products set version = 2 where product_id = 'cover'");

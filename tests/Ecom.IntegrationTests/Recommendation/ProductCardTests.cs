@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Contracts.Catalogue;
+using Ecom.Recommendation.Migrations;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Settings;
 using Microsoft.Extensions.DependencyInjection;
@@ -133,8 +134,8 @@ public sealed class ProductCardTests : IAsyncLifetime
         Assert.Equal("short: shirt-m tie", await ListAsync("placement=own&category=Tops"));
         Assert.Equal("relaxed: cap hat shirt-m tie", await ListAsync("placement=chosen&category=Tops"));
         Assert.Equal("short: cap hat", await ListAsync("filter=brand != \"Acme\""));
-        Assert.NotNull(await Resolve<CatalogueStore>().FindIncompleteAsync(default));
-        await Resolve<CatalogueStore>().FillAsync(_shirt with { GroupName = "Filled" }, default);
+        Assert.NotNull(await Resolve<ProductFillStore>().FindIncompleteAsync(default));
+        await Resolve<ProductFillStore>().FillAsync(_shirt with { GroupName = "Filled" }, default);
         await _host.SettleAsync();
         Assert.Equal("Filled", (string?)(await GetAsync("filter=price == 4000"))["items"]![0]!["groupName"]);
     }

@@ -5,6 +5,7 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation.Lists.Content;
+using Ecom.Recommendation.Migrations;
 using Ecom.Recommendation.Products;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -121,14 +122,14 @@ public sealed class ProductContentTests : IAsyncLifetime
             {ReadMigration("066_descriptions")}
             {ReadMigration("067_first_days")}
             """);
-        var store = Resolve<CatalogueStore>();
+        var store = Resolve<ProductFillStore>();
         var began = Assert.NotNull(await store.FindIncompleteAsync(default));
 
         await store.FillAsync(lamp, default);
         await store.CompleteFillAsync(began, default);
 
         Assert.Null(await store.FindIncompleteAsync(default));
-        Assert.Equal(2, (await store.ReadAsync(["lamp"], default))[0].DescriptionTerms?.Length);
+        Assert.Equal(2, (await Resolve<CatalogueStore>().ReadAsync(["lamp"], default))[0].DescriptionTerms?.Length);
         await using var replica = await _host.StartReplicaAsync();
         await Eventually.BeTrueAsync(() =>
             replica.Services.GetRequiredService<ContentLists>().NewArrivals is [{ Product.Id: "fresh" }]);

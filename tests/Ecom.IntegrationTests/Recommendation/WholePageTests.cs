@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
+using Ecom.Api.Recommendation;
 using Ecom.Client;
 using Ecom.Contracts.Behaviour;
 using Ecom.Testing;

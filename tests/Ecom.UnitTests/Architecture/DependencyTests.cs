@@ -127,7 +127,8 @@ public sealed partial class DependencyTests
         select $"{type.Type} uses {use}: {advice}";
 
     // A nested type counts as its outermost type.
-    [GeneratedRegex(@"^[\w.]+(Store|Reader|Writer|Query|Row|Cache|Check)(`\d)?(\+|$)|^Ecom\.Features\.Online\.")]
+    [GeneratedRegex(
+        @"^[\w.]+(Store|Reader|Writer|Query|Row|Cache|Check)(`\d)?(\+|$)|^Ecom\.(Features\.Online|\w+\.Migrations)\.")]
     private static partial Regex StorageType();
 
     [GeneratedRegex(@"^[\w.]+(Consumer|Job|Endpoints)(`\d)?(\+|$)")]

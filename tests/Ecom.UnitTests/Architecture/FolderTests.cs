@@ -18,7 +18,7 @@ public sealed class FolderTests
         [
             "Api", "Payments", "Rings", "Features", "Counters", "Decisions", "Imports", "Behaviour", "Clearances",
             "Labels", "Scoring", "Lists", "Rules", "Alerts", "Cases", "Reports", "Screening", "Replay", "Recovery",
-            "Privacy",
+            "Privacy", "Migrations",
         ],
         ["Recommendation"] =
         [
@@ -42,12 +42,16 @@ public sealed class FolderTests
         ],
         ["FeatureStore"] = ["Events", "Features", "Customers", "Recovery", "TrainingSets"],
         ["Training"] =
-            ["Deep", "Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring"],
+        [
+            "Deep", "Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring",
+            "Migrations",
+        ],
         ["Profiling"] =
         [
             "Algorithms",
             "Disputes", "Events", "Behaviour", "Conditions", "Replenishment", "Customers", "Clusters", "Segments",
             "Predictions", "Profiles", "Audiences", "Rules", "Destinations", "Privacy", "Refresh", "Merges", "Reports",
+            "Migrations",
         ],
         ["Analytics"] =
         [

@@ -60,13 +60,9 @@ public sealed class ListedTextTests
     }
 
     [Theory]
-    [InlineData("customer", "c-7 ", "c-7")]
-    [InlineData("card_scheme", "VISA", "visa")]
-    [InlineData("billing_country", "UK", "GB")]
-    [InlineData("billing_country", "ZZ", "ZZ")]
     [InlineData("card_bin", "400000", "40000012")]
     [InlineData("card_bin", "40000012", "40000012")]
-    public void An_entry_stored_without_normalization_still_matches(string entity, string kept, string carried)
+    public void A_card_matches_an_entry_of_six_or_eight_digits(string entity, string kept, string carried)
     {
         var index = ListIndex.Create([new ListedValue { List = "l", Entity = entity, Value = kept, ExpiresAt = null }]);
 

@@ -18,13 +18,6 @@ public sealed class RebuildPositionTests
         }
     }
 
-    [Theory]
-    [InlineData(null)]
-    [InlineData("payment:{p1}")]
-    [InlineData("log:812-40")]
-    public void A_position_of_an_earlier_release_means_the_start(string? stored) =>
-        Assert.Equal(new RebuildPosition(), RebuildPosition.Parse(stored));
-
     [Fact]
     public void A_position_round_trips()
     {

@@ -1,6 +1,4 @@
 using Ecom.Api.Fraud;
-using Ecom.Contracts.Fraud;
-using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Scoring;
 using Ecom.Testing;
 
@@ -38,20 +36,6 @@ public sealed class RiskCombinerTests
             ["amount"] = null,
             ["of_a_later_release"] = 7,
         }));
-    }
-
-    [Theory]
-    [InlineData("amount_unusual model:amount model:amount_over_customer_mean", "amount_unusual")]
-    [InlineData("model:amount_over_customer_habit device_ring amount_unusual", "device_ring amount_unusual")]
-    [InlineData(
-        "model:amount_over_customer_max model:amount model:amount_over_customer_habit",
-        "model:amount_over_customer_max")]
-    public void Only_one_stored_reason_about_the_amount_is_shown(string codes, string shown)
-    {
-        FraudReason[] reasons =
-            [.. codes.Split(' ').Select(code => new FraudReason { Code = code, Text = "", Value = 1, Threshold = 1 })];
-
-        Assert.Equal(shown.Split(' '), ShownReasons.Select(reasons).Select(reason => reason.Code));
     }
 
     private static Assessment Predict(long amount) =>

@@ -6,7 +6,6 @@ using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Events;
 using Ecom.Ingestion.Products;
 using Ecom.Ingestion.Vocabulary;
-using Ecom.Shops;
 using Ecom.Shops.Privacy;
 
 namespace Ecom.UnitTests.Ingestion;

@@ -59,7 +59,8 @@ public sealed class CampaignResultTests(ITestOutputHelper output)
     [Fact]
     public void More_buyers_with_less_money_are_no_gain() => Assert.Equal(
         "mixed",
-        CampaignResults.Compute(new(1_000, 200, 200, 200), new(1_000, 100, 1_000, 10_000), Campaign.Finished).Verdict);
+        CampaignResults.Compute(
+            new(1_000, 200, 200, 200, 200), new(1_000, 100, 1_000, 1_000, 10_000), Campaign.Finished).Verdict);
 
     [Fact]
     public void A_send_date_without_an_offset_is_the_time_of_the_shop()

@@ -1,3 +1,4 @@
+using Ecom.Api.Profiling;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Audiences.References;
 

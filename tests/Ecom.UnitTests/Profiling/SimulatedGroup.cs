@@ -1,5 +1,4 @@
 using Ecom.Profiling.Audiences;
-using Ecom.Profiling.Audiences.Campaigns;
 
 namespace Ecom.UnitTests.Profiling;
 
@@ -15,7 +14,7 @@ internal static class SimulatedGroup
             (buyers, sum, squares) = (buyers + 1, sum + amount, squares + (amount * amount));
         }
 
-        return new GroupTotals(customers, buyers, sum, squares);
+        return new GroupTotals(customers, buyers, sum, sum, squares);
 
         // The number of customers before the next buyer is geometric.
         int Gap() => (int)(Math.Log(1 - random.NextDouble()) / Math.Log(1 - rate));

@@ -91,7 +91,7 @@ internal sealed class CatalogueMapping(
             var variant =
                 vendor == Vendor.Shopify ? line.Id("variant_id") : line.Id("variation_id") ?? line.Id("product_id");
 
-            // In WooCommerce, each variant is stored as a product, also by earlier releases.
+            // In WooCommerce, each variant is stored as a product.
             if (variant is { } id && (vendor == Vendor.Shopify
                 ? await identities.FindAsync(id)
                 : (await FindAsync(id)).ProductIds.FirstOrDefault()) is { } productId)

@@ -19,7 +19,7 @@ internal sealed class PopularJob(
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        var (days, length) = (options.Value.PopularDays, options.Value.ListLength * 2);
+        var (days, length) = (ListSettings.PopularDays, options.Value.ListLength * 2);
         var demand = await popularity.ReadDemandAsync(days, cancellation);
         var popular = demand.GetPopular(days, length);
 

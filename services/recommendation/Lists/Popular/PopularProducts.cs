@@ -1,6 +1,5 @@
 using Ecom.Hosting.Jobs;
 using Ecom.Recommendation.Products;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Lists.Popular;
 
@@ -12,7 +11,6 @@ internal sealed class PopularProducts(
     PopularityStore popularity,
     Catalogue catalogue,
     PopularLists popular,
-    IOptions<RecommendationOptions> options,
     ILogger<PopularProducts> logger)
     : PollingCache("product popularity", TimeSpan.FromMinutes(1), logger)
 {
@@ -20,10 +18,10 @@ internal sealed class PopularProducts(
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
-        var ranked = await popularity.ReadPopularAsync(options.Value.PopularDays, MaxProducts, cancellation);
+        var ranked = await popularity.ReadPopularAsync(ListSettings.PopularDays, MaxProducts, cancellation);
         popular.SetRanks(ranked);
 
-        var sales = (await popularity.ReadSalesAsync(options.Value.PopularDays, cancellation))
+        var sales = (await popularity.ReadSalesAsync(ListSettings.PopularDays, cancellation))
             .ToDictionary(item => item.ProductId, item => item.Score);
         foreach (var product in catalogue.Sent)
         {

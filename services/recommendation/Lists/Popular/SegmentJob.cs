@@ -14,5 +14,5 @@ internal sealed class SegmentJob(
 {
     protected override async Task RunAsync(CancellationToken cancellation) =>
         await lists.WriteSegmentsAsync(await segments.ReadPopularAsync(
-            options.Value.PopularDays, options.Value.ListLength, cancellation));
+            ListSettings.PopularDays, options.Value.ListLength, cancellation));
 }

@@ -1,10 +1,11 @@
 using Ecom.Contracts.Orders;
 using Ecom.Ledger;
+using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Events;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
-namespace Ecom.Profiling.Behaviour;
+namespace Ecom.Profiling.Migrations;
 
 /// <summary>
 /// Stores pages of ingestion's log together with the progress. It changes no totals, so a message that also arrives
@@ -12,9 +13,6 @@ namespace Ecom.Profiling.Behaviour;
 /// </summary>
 internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWriter history, TimeProvider clock)
 {
-    public const string IsReading =
-        $"select exists (select from log_fill where stage in ('{LogFill.Products}', '{LogFill.Events}'))";
-
     // The marks are those of an import, so nothing is announced.
     private const string Mark = $"""
         insert into changed_customers (customer_id, live, visit, imported_at)

@@ -2,9 +2,10 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Messaging;
+using Ecom.Profiling.Behaviour;
 using Ecom.Storage.Jobs;
 
-namespace Ecom.Profiling.Behaviour;
+namespace Ecom.Profiling.Migrations;
 
 /// <summary>Reads from ingestion's log what earlier releases did not store, a page at a time.</summary>
 internal sealed class LogFillJob(

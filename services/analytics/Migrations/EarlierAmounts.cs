@@ -2,12 +2,12 @@ using Ecom.Contracts;
 using Ecom.Contracts.Orders;
 using Ecom.Ledger;
 
-namespace Ecom.Analytics.Sales;
+namespace Ecom.Analytics.Migrations;
 
 /// <summary>An order or refund as releases without a ledger stored it, in minor units of the base currency.</summary>
 internal sealed record EarlierAmounts(long Total, long Tax, long Shipping, EarlierLine[] Lines, long IncludedTax)
 {
-    public LedgerEntry[] ToEntries(StoredOrder order)
+    public LedgerEntry[] ToEntries(DateTimeOffset at, long paid)
     {
         var taxes = Shares.Spread(Tax, [.. Lines.Select(line => line.Net), Shipping]);
         return
@@ -19,13 +19,13 @@ internal sealed record EarlierAmounts(long Total, long Tax, long Shipping, Earli
 
         LedgerEntry Create(string kind, long net, long tax, EarlierLine? line = null) => new()
         {
-            At = order.At,
+            At = at,
             Action = LedgerActions.Sale,
             Kind = kind,
             ProductId = line?.Product,
             Quantity = line?.Units ?? 0,
             Base = new() { Discount = line?.Discounts ?? 0, Net = net, Tax = tax, Cost = line?.UnitCost * line?.Units },
-            Original = new() { Net = Shares.Scale(net, order.Paid, Total), Tax = Shares.Scale(tax, order.Paid, Total) },
+            Original = new() { Net = Shares.Scale(net, paid, Total), Tax = Shares.Scale(tax, paid, Total) },
             TaxIncluded = IncludedTax > 0,
             Estimated = true,
         };
