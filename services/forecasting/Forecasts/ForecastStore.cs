@@ -19,8 +19,8 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         left join products using (product_id)
         where {StockStore.OnSale}
           and (@category::text is null or {StockStore.InCategory})
-          and (@change::text is null or @change = any(change_kinds)
-               or (@change = '{DemandWarnings.Any}' and change_warning is not null))
+          and (@change::text is null
+               or (change_warning is not null and (@change = '{DemandWarnings.Any}' or @change = any(change_kinds))))
           and {SearchQuery.Matches}
         """;
 

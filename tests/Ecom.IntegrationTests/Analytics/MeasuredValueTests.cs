@@ -224,8 +224,8 @@ public sealed class MeasuredValueTests(AnalyticsFixture analytics) : ProfilingFi
                 campaign_id, audience_id, name, send_at, ends_at, control_share, size_check, created_by, created_at,
                 measured_at, members, control)
             select gen_random_uuid(), audience_id, 'Offer', '2026-11-05', '2026-11-12', 0.5, 'null', 'test', created_at,
-                '2026-11-13', '{"customers": 50, "buyers": 10, "spent": 10000, "squares": 10000000}',
-                '{"customers": 50, "buyers": 20, "spent": 20000, "squares": 20000000}'
+                '2026-11-13', '{"customers": 50, "buyers": 10, "spent": 10000, "net": 10000, "squares": 10000000}',
+                '{"customers": 50, "buyers": 20, "spent": 20000, "net": 20000, "squares": 20000000}'
             from profiling.audiences
             """;
 

@@ -110,7 +110,8 @@ public sealed class SalesPageTests(DemoShop shop)
 
         await SeeRowsAsync(sources, $"{campaign.Name}|6|50.0%|£180.00|–");
         var file = await tab.DownloadAsync(tab.Button("Export CSV", sources));
-        Assert.Contains($"\n'{campaign.Name},'{campaign.Name},6,0.5,3,60,180,0", file, StringComparison.Ordinal);
+        Assert.Contains(
+            $"\n\"'{campaign.Name}\",\"'{campaign.Name}\",6,0.5,3,60,180,0", file, StringComparison.Ordinal);
         await tab.Link("Channels").ClickAsync();
         await SeeRowsAsync(sources, "Email|2|100.0%|£170.00|–", "Paid search|4|25.0%|£10.00|–");
         await tab.Link("Visits", sources).ClickAsync();
@@ -128,7 +129,7 @@ public sealed class SalesPageTests(DemoShop shop)
 
         await SeeRowsAsync(searches, $"{TestCampaign.FailedTerm}|1|1|0|£0.00");
         var file = await tab.DownloadAsync(tab.Button("Export CSV", searches));
-        Assert.Contains($"\n'{TestCampaign.FailedTerm},1,1,0,0,0", file, StringComparison.Ordinal);
+        Assert.Contains($"\n\"'{TestCampaign.FailedTerm}\",1,1,0,0,0", file, StringComparison.Ordinal);
         await tab.Link("Without clicks").ClickAsync();
         await SeeRowsAsync(searches, "lampshade|1|0|1|£0.00");
     }

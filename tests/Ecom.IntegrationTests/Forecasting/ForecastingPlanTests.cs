@@ -61,6 +61,8 @@ public sealed partial class ForecastingPlanTests(Backends backends)
         select product_id, {_day} - 1, 'mean', days, days, days, days, days, '[]', 730, row_number() over (), 1,
                5, 20, 7, 0.95, now(), 1
         from products cross join (select array_fill(1::float8, array[28]) as days) as ahead;
+        insert into outlooks (product_id, forecasted_at, daily_units, dispersion, level_variance, drift_variance)
+        select product_id, forecasted_at, array_fill(1::real, array[793]), 1, 0, 0 from forecasts;
         insert into forecast_runs (state, finished_at) select 'succeeded', now() from generate_series(1, {Many});
         insert into suppliers (supplier_id, name, updated_at, updated_by)
         select 's' || i, 'Supplier', now(), 'test' from generate_series(0, {Many / 10} - 1) i;

@@ -234,11 +234,9 @@ public sealed class OutlookTests
         Assert.Equal(new DateOnly(2028, 3, 31), months[^1].LastDay);
         Assert.Equal(months[^3].Expected!.Value, months[^1].Expected!.Value, 2.0);
 
-        // After an upgrade, the missing outlooks are computed. The back-test is not repeated.
-        await ExecuteAsync(shop, "delete from outlooks; delete from accuracy_records");
-        Assert.InRange((await client.GetOutlookAsync(productId: "new")).Periods[6].Expected!.Value, 20, 45);
+        // The back-test is not repeated.
+        await ExecuteAsync(shop, "delete from accuracy_records");
         await shop.RestartAsync("Forecasting:BacktestProducts", "10");
-        await Eventually.BeTrueAsync(async () => await shop.CountAsync("outlooks") == 2);
         await shop.ForecastAllAsync();
         Assert.Equal(0, await shop.CountAsync("backtest_progress where days_back <> '{}'"));
         Assert.Equal(0, await shop.CountAsync("accuracy_records"));

@@ -62,9 +62,9 @@ public sealed partial class FraudPlanTests(Backends backends) : PlanTests(backen
     // The second list was filled after the first.
     protected override string Fill => $$"""
         insert into decisions (payment_id, order_id, customer_id, card_hash, device_id, ip_hash, amount, currency,
-            base_amount, base_currency, vector, decision, score, reasons, decided_by, arrival, backfill, attempted_at,
+            base_amount, base_currency, decision, score, reasons, decided_by, arrival, backfill, attempted_at,
             decided_at, succeeded, matured)
-        select 'p' || i, 'o' || i, 'c' || i, 'k' || i, 'd' || i / 2, 'i' || i, 100, 'GBP', 100, 'GBP', '{}',
+        select 'p' || i, 'o' || i, 'c' || i, 'k' || i, 'd' || i / 2, 'i' || i, 100, 'GBP', 100, 'GBP',
             case when i % 2 = 0 then 'Allow' when i % {{Rare}} = {{Rare}} - 1 then 'Block' else 'Review' end,
             0.5, '[]', 'rules', 'Bus', false, at, at, true, at < now() - interval '31 days'
         from generate_series(1, 2 * {{Many}}) as i

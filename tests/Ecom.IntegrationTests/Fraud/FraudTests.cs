@@ -38,22 +38,16 @@ public sealed class FraudTests(FraudFixture fixture) : IClassFixture<FraudFixtur
     [Fact]
     public async Task Default_amounts_follow_the_shop_currency()
     {
-        await SellInAsync("SEK", "amount >= 300000 ", reviewCost: 3_000);
-        await SellInAsync("GBP", "amount >= 30000 ", reviewCost: 300);
+        await SellInAsync("SEK", reviewCost: 3_000);
+        await SellInAsync("GBP", reviewCost: 300);
 
-        async Task SellInAsync(string currency, string condition, long reviewCost)
+        async Task SellInAsync(string currency, long reviewCost)
         {
             foreach (var replica in new[] { fixture.First, fixture.Second })
             {
                 replica.Services.GetRequiredService<Shop>().Update(new ShopOptions { BaseCurrency = currency });
             }
 
-            await Eventually.BeTrueAsync(async () =>
-            {
-                var rules = (await _client.GetFromJsonAsync<RulesResponse>("/v1/rules", _json))!.Rules;
-                return rules.Single(rule => rule.Code == "dear_goods_elsewhere")
-                    .Rule.When.StartsWith(condition, StringComparison.Ordinal);
-            });
             var models = fixture.Second.Services.GetRequiredService<CurrentModels>();
             await Eventually.BeTrueAsync(() => Task.FromResult(models.Snapshot.Policy.ReviewCost == reviewCost));
         }

@@ -130,6 +130,7 @@ public sealed class UpgradeTests(Backends backends) : IClassFixture<Backends>
     public async Task A_former_default_that_a_shop_changed_or_switched_on_becomes_its_own(string choice, string kept)
     {
         var database = await backends.CreateEmptyDatabaseAsync("fraud");
+        OldDatabase.MigrateTo("000", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
         OldDatabase.MigrateTo("061", "fraud", typeof(FraudOptions).Assembly, database.ConnectionString);
         await using var connection = new NpgsqlConnection(database.ConnectionString);
         await connection.ExecuteAsync(

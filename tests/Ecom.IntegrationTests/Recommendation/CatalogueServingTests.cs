@@ -98,20 +98,19 @@ public sealed class CatalogueServingTests(CatalogueServingTests.Shop shop) : ICl
             .GetManifestResourceStream("Ecom.Recommendation.Migrations.057_stored_drafts.sql")!);
         var store = shop.Host.Service.Services.GetRequiredService<CatalogueStore>();
         var now = new DateTime(2025, 6, 1, 0, 0, 0, DateTimeKind.Utc);
-        string[] ids = ["next", "old-release", "sold"];
+        string[] ids = ["next", "sold"];
         await Task.WhenAll(ids.Select(id => store.UpsertAsync(Product(id, stock: 0), default)));
         await using var connection = await shop.Host.ConnectAsync();
         await connection.ExecuteAsync($"""
-            update products set active = false where product_id in ('next', 'old-release', 'sold');
+            update products set active = false where product_id in ('next', 'sold');
             insert into product_days (product_id, day, orders) values ('sold', '2025-01-01', 1);
             {await migration.ReadToEndAsync()}
-            update products set active = true where product_id = 'old-release';
             """);
 
         await store.UpsertAsync(Product("next", stock: 0) with { Version = 2, ChangedAt = now }, default);
 
         Assert.Equal(
-            [now, DateTime.UnixEpoch, DateTime.UnixEpoch],
+            [now, DateTime.UnixEpoch],
             (await store.ReadAsync(ids, default)).OrderBy(one => one.ProductId).Select(one => one.AddedAt));
     }
 

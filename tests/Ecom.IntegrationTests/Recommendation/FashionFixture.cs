@@ -39,6 +39,7 @@ public sealed class FashionFixture : IAsyncLifetime
 
         // This is how an upgrade finds the products.
         await Training.ExecuteAsync("update products set group_id = null, content_version = 0");
+        await JobCycle.RunAsync<Ecom.Training.Migrations.ProductFillJob>(Training.Service);
         Training.Interactions = PlantedTastes.ToBody(messages.SelectMany(ToLines));
         var training = Training.TrainAsync("blend", new { searchSeconds = 1 });
 

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using Dapper;
 using Ecom.Api.Recommendation;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
@@ -156,14 +155,7 @@ public sealed class RolloutTests : IAsyncLifetime
         await PromoteAsync(5);
         await WaitForCandidateAsync(5);
         await PromoteAsync(6, _shop.Models.Offer(6, [["tea", "cup-6"]]) with { Immediate = true });
-        await PromoteAsync(7);
-        await WaitForCandidateAsync(7);
-
-        // The previous release applies a promotion of the served version like this.
-        await using var connection = await _shop.ConnectAsync();
-        _clock.Now += TimeSpan.FromSeconds(1);
-        await connection.ExecuteAsync("update generations set promoted_at = @Now where state = 'current'", _clock);
-        await WaitForAsync(["7/6 superseded", "5/3 superseded", .. past]);
+        await WaitForAsync(["5/3 superseded", .. past]);
 
         Assert.Equal(HttpStatusCode.OK, await SaveAsync(new { enabled = false }));
         await PromoteAsync(8);

@@ -181,8 +181,8 @@ public sealed class VisitorListTests : IAsyncLifetime
     private async Task AddEarlierReleasesDataAsync()
     {
         const string Sql = """
-            insert into visitor_products (visitor, product_id, bought, last_at)
-            values ('c:old', 'soap-XL', true, @now), ('c:old', 'jacket-1', false, @now);
+            insert into visitor_products (visitor, product_id, bought, last_at, viewed_at)
+            values ('c:old', 'soap-XL', true, @now, null), ('c:old', 'jacket-1', false, @now, @now);
             insert into bought_orders (order_id, visitor, products, day)
             select 'old' || i, 'c:old', '{soap-XL}', @now::date - 14 * i from generate_series(0, 2) i;
             insert into state_upgrade values ('c:o')
