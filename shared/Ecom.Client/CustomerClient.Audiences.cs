@@ -21,7 +21,7 @@ public sealed partial class CustomerClient
     public Task<AudienceSaved> CreateAudienceAsync(AudienceRequest request, CancellationToken cancellation = default) =>
         _requests.PostOnceAsync<AudienceSaved>("v1/audiences", request, cancellation);
 
-    /// <summary>Changes the name and condition of an audience.</summary>
+    /// <summary>Changes the name and condition of an audience. Send its purpose and control share too.</summary>
     public Task<AudienceSaved> UpdateAudienceAsync(
         Guid audienceId, AudienceRequest request, CancellationToken cancellation = default) =>
         _requests.SendAsync<AudienceSaved>(HttpMethod.Put, $"v1/audiences/{audienceId}", request, cancellation);

@@ -14,7 +14,8 @@ public sealed partial class CustomerClient
     public Task<Campaign> CreateCampaignAsync(CampaignRequest request, CancellationToken cancellation = default) =>
         _requests.PostOnceAsync<Campaign>("v1/campaigns", request, cancellation);
 
-    /// <summary>Changes the name, send date and window of a scheduled campaign.</summary>
+    /// <summary>Replaces the name, send date and window of a scheduled campaign.</summary>
+    /// <remarks>Send every field, with its audience and control share. Without a send date, it starts now.</remarks>
     public Task<Campaign> UpdateCampaignAsync(
         Guid campaignId, CampaignRequest request, CancellationToken cancellation = default) =>
         _requests.SendAsync<Campaign>(HttpMethod.Put, $"v1/campaigns/{campaignId}", request, cancellation);

@@ -111,7 +111,7 @@ public static class EcomClientExtensions
         {
             var settings = GetOptions(provider);
             var where = address(settings)
-                ?? throw new InvalidOperationException($"The address for {name} is not configured.");
+                ?? throw new InvalidOperationException($"Set {name.Split('.')[1]}Address in AddEcomClient.");
             http.BaseAddress = new Uri(where.ToString().TrimEnd('/') + "/");
             http.DefaultRequestHeaders.Add(KeyHeader, settings.ApiKey);
 

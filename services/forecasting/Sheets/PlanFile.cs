@@ -155,13 +155,13 @@ internal sealed class PlanFile
     /// <summary>Returns the result of the import.</summary>
     public FileResponse ToResponse()
     {
-        RejectedLine[] rejected =
+        WrongLine[] rejected =
         [
             .. from line in _lines
                let why = _rejected.GetValueOrDefault(_originals.GetValueOrDefault(line, line))
                where why.Field is not null
                let sheet = _sheets.Length > 1 ? $"{line.Sheet.Name}: " : ""
-               select new RejectedLine(line.Number, why.Field, ErrorText.Shorten(sheet + why.Reason)),
+               select new WrongLine(line.Number, why.Field, ErrorText.Shorten(sheet + why.Reason)),
         ];
         return new FileResponse(
             _lines.Count,

@@ -94,7 +94,7 @@ internal static class ControlEndpoints
         };
     }
 
-    private static GroupResponse Summarise(GroupTotals group) => new(
+    private static GroupAverages Summarise(GroupTotals group) => new(
         group.Customers, Math.Round(group.OrderSample.Mean, 4), Math.Round(group.SpentSample.Mean), group.Buyers);
 
     private static Difference Subtract(ArmSample members, ArmSample control, int digits)

@@ -15,7 +15,7 @@ public sealed record FileResponse(
     int Lines,
     int Taken,
     string Encoding,
-    IReadOnlyList<RejectedLine> Wrong,
+    IReadOnlyList<WrongLine> Wrong,
     IReadOnlyList<string> Added,
     IReadOnlyList<string> Replaced,
     int Unchanged,
@@ -27,4 +27,4 @@ public sealed record FileResponse(
 /// <param name="Line">The line number in the file.</param>
 /// <param name="Field">The name of the column.</param>
 /// <param name="Reason">Why the line was rejected. It begins with the sheet's name if several were read.</param>
-public sealed record RejectedLine(int Line, string Field, string Reason);
+public sealed record WrongLine(int Line, string Field, string Reason);

@@ -100,9 +100,9 @@ public sealed record DailySize(DateOnly Day, long Size);
 /// <summary>The results of the members and the control group, and the differences between them.</summary>
 public sealed record GroupComparison
 {
-    public required GroupResponse Members { get; init; }
+    public required GroupAverages Members { get; init; }
 
-    public required GroupResponse Control { get; init; }
+    public required GroupAverages Control { get; init; }
 
     /// <summary>The difference in orders per customer. Null if there are too few customers or buyers.</summary>
     public required Difference? Orders { get; init; }
@@ -122,7 +122,7 @@ public sealed record GroupComparison
 /// <param name="OrdersEach">The mean number of orders per customer.</param>
 /// <param name="SpentEach">The mean spend per customer after refunds, in minor units of the base currency.</param>
 /// <param name="Buyers">The number of customers with at least one order.</param>
-public sealed record GroupResponse(int Customers, double OrdersEach, double SpentEach, int Buyers);
+public sealed record GroupAverages(int Customers, double OrdersEach, double SpentEach, int Buyers);
 
 /// <summary>The members' mean minus the control group's mean.</summary>
 /// <param name="Value">The difference.</param>

@@ -16,7 +16,7 @@ namespace Ecom.Hosting.Http;
 /// <param name="endpoints">The service's endpoints, with the parameters listed in its OpenAPI document.</param>
 internal sealed class QueryParameters(RequestDelegate next, IApiDescriptionGroupCollectionProvider endpoints)
 {
-    // A request by id alone has the same effect with any query, so those endpoints are not checked.
+    // A lookup by id alone returns the same result for any query, so it is not checked.
     private readonly Lazy<FrozenDictionary<string, string[]>> _known = new(() => endpoints.ApiDescriptionGroups.Items
         .SelectMany(group => group.Items)
         .Where(endpoint => endpoint.HttpMethod is "GET" or "PUT" or "DELETE")
@@ -26,7 +26,7 @@ internal sealed class QueryParameters(RequestDelegate next, IApiDescriptionGroup
                 .Where(parameter => parameter.Source == BindingSource.Query)
                 .Select(parameter => parameter.Name)
                 .ToArray()))
-        .Where(endpoint => endpoint.Parameters.Length > 0 || !endpoint.Route.EndsWith('}'))
+        .Where(endpoint => endpoint.Parameters.Length > 0 || endpoint.Route is not ['G', .., '}'])
         .ToFrozenDictionary(endpoint => endpoint.Route, endpoint => endpoint.Parameters));
 
     public Task InvokeAsync(HttpContext context)

@@ -118,6 +118,21 @@ public sealed partial class QueryParameterTests
         Assert.Contains(known, await ErrorAsync(response, parameter), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("PUT")]
+    [InlineData("DELETE")]
+    public async Task A_change_by_id_rejects_an_unknown_parameter(string method)
+    {
+        await using var host = await StartAsync("forecasting");
+        using var client = host.CreateClient(Scopes.Admin);
+        using var request = new HttpRequestMessage(new(method), "/v1/promotions/spring?dryRun=true");
+        request.Content = JsonContent.Create(new { });
+
+        using var response = await client.SendAsync(request);
+
+        Assert.StartsWith("Unknown", await ErrorAsync(response, "dryRun"), StringComparison.Ordinal);
+    }
+
     private static IEnumerable<string> GetListRoutes(ServiceHost host) =>
         host.Services.GetRequiredService<EndpointDataSource>().Endpoints
             .OfType<RouteEndpoint>()
