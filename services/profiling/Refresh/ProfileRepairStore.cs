@@ -16,13 +16,10 @@ internal sealed partial class ProfileRepairStore(
     CheckpointStore checkpoints,
     ErasureStore erasure,
     TimeProvider clock,
-    ILogger<ProfileRepairStore> logger)
+    ILogger<ProfileRepairStore> logger) : RepairInPlace(checkpoints, clock)
 {
     private const string Key = "profiling:position";
-    private static readonly TimeSpan _interval = TimeSpan.FromSeconds(10);
 
-    private string? _epoch;
-    private long _savedAt;
     private bool _isRefilling;
 
     /// <summary>
@@ -32,8 +29,7 @@ internal sealed partial class ProfileRepairStore(
     /// <returns>Whether Redis restarted or lost data.</returns>
     public async Task<bool> CheckAsync(CancellationToken cancellation)
     {
-        if (await epochs.TryReadPrimariesAsync() is not { Epoch: var epoch } reading
-            || (epoch == _epoch && clock.GetElapsedTime(_savedAt) < _interval))
+        if (await epochs.TryReadPrimariesAsync() is not { Epoch: var epoch } reading || !IsDue(Key, epoch))
         {
             return false;
         }
@@ -47,19 +43,17 @@ internal sealed partial class ProfileRepairStore(
             return false;
         }
 
-        var status = await checkpoints.GetStatusAsync(Key, dataEpoch, epoch);
-        var isLost = status.State != CheckpointState.Current;
-        if (isLost)
+        var isLost = false;
+        await RecoverAsync(Key, dataEpoch, epoch, RepairAsync, cancellation);
+        return isLost;
+
+        async Task<bool> RepairAsync(CheckpointStatus status)
         {
             // Runs before the new epoch is stored, so that a failure here is retried.
             await erasure.EraseAgainAsync(cancellation);
             await MarkAsync(await FindPositionAsync(status, cancellation), epoch, cancellation);
+            return isLost = true;
         }
-
-        var position = await database.ExecuteScalarAsync<long>("select nextval('positions')", null, cancellation);
-        await checkpoints.TrySaveAsync(Key, position, epoch);
-        (_epoch, _savedAt) = (epoch, clock.GetTimestamp());
-        return isLost;
     }
 
     /// <summary>Adds written profiles to the progress of a refill, if one is running.</summary>
@@ -77,6 +71,9 @@ internal sealed partial class ProfileRepairStore(
             _isRefilling = false;
         }
     }
+
+    protected override Task<long> AddPositionAsync(CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>("select nextval('positions')", null, cancellation);
 
     // A checkpoint that is ahead of the database is useless, because the database was restored from a backup.
     private async Task<long?> FindPositionAsync(CheckpointStatus status, CancellationToken cancellation) =>

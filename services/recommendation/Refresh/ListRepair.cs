@@ -17,12 +17,9 @@ internal sealed partial class ListRepair(
     ListUpdater updater,
     CurrentModel model,
     TimeProvider clock,
-    ILogger<ListRepair> logger)
+    ILogger<ListRepair> logger) : RepairInPlace(checkpoints, clock)
 {
     private const int BatchSize = 500;
-    private static readonly TimeSpan _interval = TimeSpan.FromSeconds(10);
-
-    private (long? Generation, string Epoch, long At)? _saved;
 
     /// <summary>Saves a checkpoint if the lists are current, or repairs them if they are behind.</summary>
     /// <param name="served">The served generation; null if there is none.</param>
@@ -31,46 +28,25 @@ internal sealed partial class ListRepair(
     /// <returns>False if all lists must be rebuilt.</returns>
     public async Task<bool> TryRecoverAsync(Generation? served, string epoch, CancellationToken cancellation)
     {
-        if (served is not null
-            && await checkpoints.GetStatusAsync(GetKey(served), CompactList.FindRedisEpoch(served.Epoch), epoch)
-                is { State: not CheckpointState.Current } status)
-        {
-            return status.State == CheckpointState.Behind
-                && await TryReplayAsync(served, status.Position, epoch, cancellation);
-        }
+        var canRepair = true;
+        var key = served is null ? null : $"recommendation:position:{served.Number}";
+        var dataEpoch = served is null ? null : CompactList.FindRedisEpoch(served.Epoch);
+        await RecoverAsync(key, dataEpoch, epoch, RepairAsync, cancellation);
+        return canRepair;
 
-        await SaveCheckpointAsync(served, epoch, cancellation);
-        return true;
-    }
-
-    private async Task SaveCheckpointAsync(Generation? served, string epoch, CancellationToken cancellation)
-    {
-        if (_saved is { } saved
-            && (saved.Generation, saved.Epoch) == (served?.Number, epoch)
-            && clock.GetElapsedTime(saved.At) < _interval)
+        async Task<bool> RepairAsync(CheckpointStatus status)
         {
-            return;
-        }
+            var written = status.State == CheckpointState.Behind
+                ? await recent.ReadSinceAsync(status.Position, cancellation)
+                : null;
+            canRepair = written is not null;
 
-        // Also without a generation, because adding a position deletes old rows.
-        var position = await recent.AddPositionAsync(cancellation);
-        if (served is null || await checkpoints.TrySaveAsync(GetKey(served), position, epoch))
-        {
-            _saved = (served?.Number, epoch, clock.GetTimestamp());
-        }
-    }
+            // Until this replica has loaded the model, the repair is left to a later run.
+            if (written is null || model.Served?.Generation.Number != served!.Number)
+            {
+                return false;
+            }
 
-    private async Task<bool> TryReplayAsync(
-        Generation lost, long position, string epoch, CancellationToken cancellation)
-    {
-        if (await recent.ReadSinceAsync(position, cancellation) is not { } written)
-        {
-            return false;
-        }
-
-        // Until this replica has loaded the model, the repair is left to a later run.
-        if (model.Served?.Generation.Number == lost.Number)
-        {
             var visitors = written.ToLookup(write => write.Imported, write => write.Visitor);
             await imported.AddAsync([.. visitors[true]], cancellation);
             foreach (var batch in visitors[false].Chunk(BatchSize))
@@ -78,17 +54,14 @@ internal sealed partial class ListRepair(
                 await updater.BuildAsync(batch, cancellation);
             }
 
-            await generations.MarkRecoveredAsync(lost.Number, CompactList.VersionedEpoch(epoch), cancellation);
-            LogRepaired(lost.Number, written.Count);
-
-            // Without a checkpoint of the new epoch, another crash would require a full rebuild.
-            await SaveCheckpointAsync(lost, epoch, cancellation);
+            await generations.MarkRecoveredAsync(served.Number, CompactList.VersionedEpoch(epoch), cancellation);
+            LogRepaired(served.Number, written.Count);
+            return true;
         }
-
-        return true;
     }
 
-    private static string GetKey(Generation generation) => $"recommendation:position:{generation.Number}";
+    protected override Task<long> AddPositionAsync(CancellationToken cancellation) =>
+        recent.AddPositionAsync(cancellation);
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "Redis restarted: generation {Generation} was recovered by rebuilding {Visitors} visitors")]
