@@ -103,6 +103,8 @@ internal static class Composition
         services.AddSingleton<ErasedOrderStore>().AddSingleton<RobotOrderStore>();
         services.AddSingleton<EarlierGuestStore>().AddHostedService<EarlierDataJob>();
         services.AddKeyedSingleton<IConversion, MessageKeyConversion>(MessageKeyConversion.Name);
+        services.AddKeyedSingleton<IConversion, OwnKeyConversion>(OwnKeyConversion.Name);
+        services.AddKeyedSingleton<IConversion, VariantConversion>(VariantConversion.Name);
         builder.AddIntake();
         services.AddRestores();
         services.AddImports();

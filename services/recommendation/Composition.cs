@@ -181,7 +181,7 @@ internal static class Composition
         builder.Services.AddSingleton<RolloutStore>().AddSingleton<RolloutSettingsStore>();
         builder.Services.AddSingleton<RolloutVisitorStore>().AddHostedService<RolloutJob>();
         builder.Services.AddHostedService<ImportJob>();
-        builder.Services.AddHostedService<ActivityJob>();
+        builder.Services.AddHostedService<ActivityJob>().AddHostedService<StateUpgradeJob>();
         builder.Services.AddHostedService<ErasureJob>();
     }
 }

@@ -33,7 +33,7 @@ internal sealed class DecisionStore(
     /// <summary>Returns a stored decision, or null if the payment never arrived or its customer was erased.</summary>
     public async Task<Decision?> FindAsync(string paymentId, CancellationToken cancellation)
     {
-        // Older releases stored ids without trimming them.
+        // The id as it was sent wins over its cleaned form.
         var sql = $"""
             select {DecisionRow.Columns} from decisions
             where payment_id in (@paymentId, {PaymentIdStore.Resolve("@clean")})

@@ -50,7 +50,7 @@ internal sealed record OrderReport
     /// <summary>The <see cref="Fingerprint"/> of the event.</summary>
     public long? Content { get; init; }
 
-    /// <summary>Recognises an import's "refund" or "return" by its id, as earlier releases named no reporter.</summary>
+    /// <summary>Recognises an import's "refund" or "return" by its id, if it names no reporter.</summary>
     public bool IsImported(OrderRefunded refund, string suffix) =>
         refund.Backfill && ReportedBy is null && refund.RefundId == $"{refund.OrderId}-{suffix}";
 

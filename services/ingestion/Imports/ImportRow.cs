@@ -61,7 +61,8 @@ internal sealed record ImportRow
         ImportStates.Undoing => "The import is already being undone.",
         ImportStates.Undone => "The import has already been undone.",
         ImportStates.Importing => "The import is still running. Wait until it ends, or cancel it first.",
-        _ when !HasJournal && ProgressJson is not null => "An earlier release ran this import, so it cannot be undone.",
+        _ when !HasJournal && ProgressJson is not null =>
+            "This import kept no record of its changes, so it cannot be undone.",
         ImportStates.Completed or ImportStates.Failed or ImportStates.Cancelled when HasJournal => null,
         _ => "The import has not started, so there is nothing to undo.",
     };

@@ -13,7 +13,6 @@ namespace Ecom.Ingestion.Privacy;
 /// </remarks>
 internal sealed class PendingMatchStore(
     NpgsqlDataSource database,
-    CustomerKeyStore keys,
     MergeStore merges,
     CustomerDataStore customers,
     ErasedIds erased,
@@ -42,9 +41,7 @@ internal sealed class PendingMatchStore(
             return false;
         }
 
-        // Ids that an earlier release stored lack their own key, because a migration cannot compute hashes.
         string[] ids = [.. due.Select(row => row.Id).Distinct()];
-        await CustomerKeyStore.AddAsync(connection, keys.GetOwnKeys(ids), backfill: true, cancellation);
         await connection.CommitAsync(cancellation);
         foreach (var id in await erased.FindAsync(connection, ids, cancellation))
         {

@@ -29,13 +29,4 @@ internal sealed class ActivityStore(NpgsqlDataSource database)
         }
         while (deleted >= BatchSize);
     }
-
-    /// <summary>Returns the last visitor whose state was rewritten, or null if none is left.</summary>
-    public Task<string?> ReadCursorAsync(CancellationToken cancellation) =>
-        database.ExecuteScalarAsync<string?>("select after_visitor from state_upgrade", null, cancellation);
-
-    public Task SaveCursorAsync(string? visitor, CancellationToken cancellation) => database.ExecuteAsync(
-        visitor is null ? "delete from state_upgrade" : "update state_upgrade set after_visitor = @visitor",
-        new { visitor },
-        cancellation);
 }

@@ -11,7 +11,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
     /// <summary>A cancelled order must be subtracted from popularity for as long as its day counts.</summary>
     public const int RetentionDays = ProductDayWriter.RetentionDays;
 
-    /// <summary>Earlier releases deleted orders at this age, so an older one may be missing.</summary>
+    /// <summary>The age from which an order may be missing.</summary>
     public const int MinRetentionDays = 90;
 
     private const int BatchSize = 5_000;

@@ -187,17 +187,7 @@ internal sealed class IdentifierHistory
 
     private void ReadFrauds(EntityState? state)
     {
-        ReadFrauds(state, "known_frauds");
-        if (Frauds == 0)
-        {
-            // Until it is rebuilt, the state of an earlier release has only the frauds of the last 30 days.
-            ReadFrauds(_state, Identifier.Kind == EntityKind.Email ? "email_frauds" : "frauds");
-        }
-    }
-
-    private void ReadFrauds(EntityState? state, string name)
-    {
-        if (_features.GetValueOrDefault(name) is not [.., var feature]
+        if (_features.GetValueOrDefault("known_frauds") is not [.., var feature]
             || state?.PartialAt(feature.Slot) is not { } partial)
         {
             return;

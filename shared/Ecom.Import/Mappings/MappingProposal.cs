@@ -69,6 +69,6 @@ public sealed record StepField(string Label, string AnswerId, string Value, IRea
 /// <param name="AnswerId">The key in <see cref="ReadOptions.Answers"/> that selects another column, or "none".</param>
 public sealed record ProposedField(string Field, string Label, string? Column, string AnswerId)
 {
-    /// <summary>The columns whose values fit the field. Null in a preview by an earlier release.</summary>
+    /// <summary>The columns whose values fit the field. Null if they are unknown.</summary>
     public IReadOnlyList<string>? Choices { get; init; }
 }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Ingestion.Connectors.Deliveries;
+using Ecom.Ingestion.Migrations;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -154,6 +155,8 @@ public sealed class ShopifyWebhookTests(ConnectorFixture fixture) : ConnectorTes
         await Connector.WaitAsync();
         await Fixture.Database.ExecuteAsync(
             Earlier, new { Id, connector = isFromEarlierRelease ? Connector.Id : "" }, default);
+        await Fixture.Service.Services.GetRequiredKeyedService<IConversion>(VariantConversion.Name)
+            .ConvertAsync(default);
 
         await Connector.SendAsync("products/update", ShopifyProduct(Id, 2, sku: "").With("title", "Linen Shirt"));
         await Connector.SendAsync("products/update", ShopifyProduct(Id, 3).With("title", "Linen Shirt"));

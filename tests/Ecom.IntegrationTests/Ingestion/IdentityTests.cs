@@ -76,6 +76,7 @@ public sealed class IdentityTests(IngestionFixture ingestion) : IClassFixture<In
         await connection.ExecuteAsync("""
             drop table added_addresses, customer_keys, pending_matches, shared_keys;
             alter table customers drop column is_account;
+            insert into pending_conversions values ('own-keys');
             delete from schema_migrations where scriptname like '%_customer_keys.sql'
             """);
         await using var after = await ingestion.StartOnAsync(database, null, ("Ingestion:MatchDelay", "00:00:00"));

@@ -6,11 +6,10 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Recommendation.Lists.BuyAgain;
-using Ecom.Recommendation.Refresh;
+using Ecom.Recommendation.Migrations;
 using Ecom.Recommendation.Visitors;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Xunit;
 using static Ecom.IntegrationTests.Recommendation.RecommendationHost;
 using Messages = Ecom.IntegrationTests.Profiling.ShopMessages;
@@ -190,8 +189,7 @@ public sealed class VisitorListTests : IAsyncLifetime
 
         await using var connection = await _host.ConnectAsync();
         await connection.ExecuteAsync(Sql, new { now = _now });
-        await _host.Service.Services.GetServices<IHostedService>().OfType<ActivityJob>().Single()
-            .UpgradeStatesAsync(default);
+        await JobCycle.RunAsync<StateUpgradeJob>(_host.Service);
     }
 
     private async Task SendAsync(params object[] messages)

@@ -127,7 +127,7 @@ internal sealed class CatalogueMapping(
         delivery.Report(mapped with { Skipped = [] });
         var deletedAt = product.GetDeletion() ?? parent?.GetDeletion();
         var isForSale = deletedAt is null && mapped.Products.All(one => (bool?)Parse(one)["active"] != false);
-        var ids = new Dictionary<string, string>(stored.Variants ?? AdoptIds(stored, complete));
+        var ids = new Dictionary<string, string>(stored.Variants ?? []);
 
         // A variation that came before its parent could not tell that the SKU was the parent's.
         if (parent?.Json?.Text("sku") is { } inherited && ids.GetValueOrDefault(id) is { } early
@@ -141,13 +141,13 @@ internal sealed class CatalogueMapping(
         var removed = deletedAt is null && (mapped.Errors.Count > 0 || IsCutOff(json)) ? [] : ids.Keys.ToArray();
         foreach (var variant in removed.Except(mapped.ProductIds.Keys))
         {
-            if (ids.Remove(variant, out var code) && await identities.ClaimAsync(variant, id, code, false) is { } gone)
+            if (ids.Remove(variant, out var code) && await identities.ClaimAsync(variant, code, false) is { } gone)
             {
                 delivery.UpdateProduct(gone, deletedAt ?? product.UpdatedAt, new() { ["active"] = false });
             }
         }
 
-        await AssignIdsAsync(id, mapped.ProductIds, ids, isForSale);
+        await AssignIdsAsync(mapped.ProductIds, ids, isForSale);
         var updates = VendorMapping.Read(vendor, VendorResource.Product, json, complete with { ProductIds = ids })
             .Products.Select(Parse).ToDictionary(fields => $"{fields["product_id"]}");
         var changedAt = deletedAt ?? (parent?.UpdatedAt > product.UpdatedAt ? parent.UpdatedAt : null);
@@ -181,12 +181,12 @@ internal sealed class CatalogueMapping(
     }
 
     private async Task AssignIdsAsync(
-        string id, IReadOnlyDictionary<string, string> codes, Dictionary<string, string> ids, bool isForSale)
+        IReadOnlyDictionary<string, string> codes, Dictionary<string, string> ids, bool isForSale)
     {
         // The variants that have an id come first, so that a new one cannot take it.
         foreach (var (variant, code) in codes.OrderBy(one => !ids.ContainsKey(one.Key)).ToArray())
         {
-            if (await identities.ClaimAsync(variant, id, code, isForSale) is not { } productId)
+            if (await identities.ClaimAsync(variant, code, isForSale) is not { } productId)
             {
                 ids.Remove(variant);
                 delivery.Details.Add($"{code} was not changed, because another product with this SKU is for sale.");
@@ -198,30 +198,6 @@ internal sealed class CatalogueMapping(
         }
     }
 
-    // An earlier release stored only the ids, so they are matched with the variants of the stored version.
-    private Dictionary<string, string> AdoptIds(KnownProduct stored, VendorOptions complete)
-    {
-        var ids = VendorMapping.Read(vendor, VendorResource.Product, stored.Json ?? default, complete).ProductIds
-            .IntersectBy(stored.ProductIds, one => one.Value).ToDictionary();
-        ids.ToList().ForEach(one => identities.Set(one.Key, one.Value));
-        return ids;
-    }
-
     private async Task<KnownProduct> FindAsync(string id) =>
         await objects.FindAsync<KnownProduct>($"product:{id}", cancellation) ?? new(null, default, null, []);
-
-    private sealed record KnownProduct(
-        JsonElement? Json, DateTimeOffset UpdatedAt, DateTimeOffset? DeletedAt, string[] ProductIds)
-    {
-        /// <summary>The product ids by variant; null if an earlier release stored the product.</summary>
-        public Dictionary<string, string>? Variants { get; init; }
-
-        /// <summary>The shown price divided by the entered one. Only pulls have it, so webhooks reuse it.</summary>
-        public decimal? DisplayFactor { get; init; }
-
-        // A product that has changed since its deletion was restored.
-        public DateTimeOffset? GetDeletion() => DeletedAt >= UpdatedAt ? DeletedAt : null;
-
-        public IEnumerable<string> ListVariations() => Json?.Items("variations").Select(id => $"{id}") ?? [];
-    }
 }

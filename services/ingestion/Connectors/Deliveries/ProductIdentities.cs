@@ -10,6 +10,10 @@ internal sealed class ProductIdentities(VendorObjectCache objects, ProductIndex 
 {
     private const int MaxSharedLength = 70;
 
+    /// <summary>Returns the key of the object that names the variant which is sold under a product id.</summary>
+    public static string GetSellerKey(string productId) =>
+        $"seller:{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(productId)))}";
+
     public ValueTask<string?> FindAsync(string variant) =>
         objects.FindAsync<string>($"variant:{variant}", cancellation);
 
@@ -17,18 +21,17 @@ internal sealed class ProductIdentities(VendorObjectCache objects, ProductIndex 
 
     /// <summary>Returns a variant's product id, or null if it is not for sale and another has that id.</summary>
     /// <param name="variant">The vendor's id of the variant.</param>
-    /// <param name="parent">The vendor's id of its product, which earlier releases recorded as the seller.</param>
     /// <param name="code">Its current SKU, or else its name.</param>
     /// <param name="isForSale">A draft or deleted variant leaves its id to one that replaces it.</param>
-    public async Task<string?> ClaimAsync(string variant, string parent, string code, bool isForSale)
+    public async Task<string?> ClaimAsync(string variant, string code, bool isForSale)
     {
         var distinct = isForSale ? $"{CleanText.Truncate(code, MaxSharedLength)}-{variant}" : null;
         string?[] candidates = [await FindAsync(variant), index.FindByAlias(code) ?? code, distinct];
         foreach (var id in candidates.OfType<string>())
         {
-            var key = $"seller:{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)))}";
+            var key = GetSellerKey(id);
             var seller = await objects.FindAsync<string>(key, cancellation);
-            if (seller is null or "" || seller == $"variant {variant}" || seller == parent)
+            if (seller is null or "" || seller == $"variant {variant}")
             {
                 objects.Set(key, isForSale ? $"variant {variant}" : "");
                 Set(variant, id);

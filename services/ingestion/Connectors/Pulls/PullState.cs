@@ -18,7 +18,7 @@ internal sealed record PullState
     /// <summary>The time up to which all changes have been read.</summary>
     public DateTimeOffset Checkpoint { get; init; } = Earliest;
 
-    /// <summary>The start of the history that was asked for; null for a connector of an earlier release.</summary>
+    /// <summary>The start of the history that was asked for; null if it was not recorded.</summary>
     public DateTimeOffset? HistoryFrom { get; init; }
 
     /// <summary>Whether the current or next pull loads history, which raises no alerts.</summary>
