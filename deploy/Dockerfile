@@ -16,7 +16,7 @@ FROM rabbitmq:$RABBITMQ_VERSION-management AS rabbitmq
 COPY --from=rabbitmq:4.2-management /opt /opt/4.2
 
 # The output runs on any processor, so the compiler never needs emulation.
-FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS sdk
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:11.0 AS sdk
 # The code checks are off, so that a new rule or advisory cannot stop the installation of a released version.
 # With one heap and two projects at a time, the build's memory does not grow with the number of cores.
 ENV PUBLISH_OPTIONS="-c Release -v q --nologo -m:2 -p:RunAnalyzers=false -p:NuGetAudit=false" \
@@ -69,7 +69,7 @@ RUN --mount=type=cache,id=ecom-nuget,target=/root/.nuget/packages,sharing=locked
     chmod -R a+rX /out; \
     rm -r artifacts
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0 AS runtime
+FROM mcr.microsoft.com/dotnet/aspnet:11.0 AS runtime
 
 # An older pg_dump refuses a server, and a newer pg_restore can fail on it, so they come from the server's own image.
 FROM postgres AS cli

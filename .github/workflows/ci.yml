@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 120
     container:
       # The tests install their servers from Debian 12, whose own Node.js is too old for them.
-      image: node:20-bookworm
+      image: node:26-bookworm
       # The init process reaps stopped servers. PostgreSQL needs more shared memory than Docker's 64 MB.
       options: --init --shm-size=2g
     steps:

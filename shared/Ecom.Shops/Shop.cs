@@ -35,7 +35,7 @@ public sealed class Shop(IOptions<ShopOptions> options)
     public decimal? FindMinorRate(string currency, DateTimeOffset at)
     {
         var day = DateOnly.FromDateTime(at.UtcDateTime);
-        var scale = (decimal)Math.Pow(10, MinorDigits - (Currencies.MinorDigits(currency) ?? 2));
+        var scale = Math.Pow(10, MinorDigits - (Currencies.MinorDigits(currency) ?? 2)).ToDecimal();
         return currency == BaseCurrency ? 1 : scale * Description.Rates
             .Where(one => one.Currency.Equals(currency, StringComparison.OrdinalIgnoreCase) && one.From <= day)
             .MaxBy(one => one.From)?.Rate;

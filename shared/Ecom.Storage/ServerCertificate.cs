@@ -41,7 +41,7 @@ public static class ServerCertificate
     public static string? DescribeFailure(Exception? error) => error switch
     {
         null => null,
-        AuthenticationException => error.Message,
+        AuthenticationException => DescribeFailure(error.InnerException) ?? error.Message,
         AggregateException nodes => nodes.InnerExceptions.Select(DescribeFailure).OfType<string>().FirstOrDefault(),
         _ => DescribeFailure(error.InnerException),
     };

@@ -87,7 +87,7 @@ internal static class DemoCommand
         };
         foreach (var line in DemoDisplay.GetLines(summary, $"{link}"))
         {
-            await AnsiConsole.Profile.Out.Writer.WriteLineAsync(line);
+            await AnsiConsole.Profile.Out.Writer.WriteLineAsync(line, cancellation);
         }
 
         if (options.Json is { } path)

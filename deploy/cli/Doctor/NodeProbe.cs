@@ -44,11 +44,12 @@ internal sealed class NodeProbe(ServerReport report, ServerAddress node)
             await InspectAsync(client, limit.Token);
             return true;
         }
-        catch (AuthenticationException error) when (error.Message.Contains("certificate", StringComparison.Ordinal))
+        catch (AuthenticationException error) when (ServerCertificate.DescribeFailure(error) is { } reason
+            && reason.Contains("certificate", StringComparison.Ordinal))
         {
             report.Fail(
                 "tls",
-                $"{Name}: {error.Message}",
+                $"{Name}: {reason}",
                 "Use a host name that the certificate lists, renew it if it has expired, and for a private CA add "
                 + $"{CaSetting} to {report.Variable}.");
         }

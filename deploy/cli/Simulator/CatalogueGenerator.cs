@@ -56,7 +56,7 @@ internal static class CatalogueGenerator
                     .FirstOrDefault(names.Add, $"{brand} {style} {noun}"),
                 Brand = brand,
                 Category = range.Category,
-                Price = (decimal)price,
+                Price = Math.Round((decimal)price, 2),
                 // Zipf within the category: few products sell most.
                 Popularity = Math.Pow((i / _ranges.Length) + 1, -0.9) * random.Uniform(0.8, 1.25),
                 PeakDayOfYear = ((range.Peak + random.Int(-15, 16) + 364) % 365) + 1,

@@ -427,7 +427,9 @@ internal sealed class Shopping(
     {
         var listed = catalogue.Products[product];
         var promotion = calendar.On(session.Day, listed.Category);
-        return promotion is null ? listed.Price : Math.Round(listed.Price * (decimal)(1 - promotion.Discount), 2);
+        return promotion is null
+            ? listed.Price
+            : Math.Round(listed.Price * Math.Round((decimal)(1 - promotion.Discount), 10), 2);
     }
 
     private void WriteProduct(Utf8JsonWriter json, Session session, int product) =>

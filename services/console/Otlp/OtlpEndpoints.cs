@@ -55,7 +55,7 @@ internal static class OtlpEndpoints
         .AddOpenApiOperationTransformer((operation, _, _) =>
         {
             operation.Responses!["200"].Content![JsonType] =
-                new() { Schema = operation.RequestBody!.Content![JsonType].Schema };
+                new Microsoft.OpenApi.OpenApiMediaType { Schema = operation.RequestBody!.Content![JsonType].Schema };
             return OtlpErrors.DescribeAsync(operation);
         });
 

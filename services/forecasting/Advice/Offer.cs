@@ -1,5 +1,6 @@
 using Ecom.Algorithms.Numerics;
 using Ecom.Forecasting.Prices;
+using Ecom.Shops;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Forecasting.Advice;
@@ -74,7 +75,7 @@ internal sealed record Offer
     public double PaidShare => Variants[0].PaidShare;
 
     /// <summary>The list price that just covers the cost and the tax, or null if the cost is unknown.</summary>
-    public long? BreakEven => Cost is { } cost ? (long)Math.Ceiling(cost * TaxFactor / (decimal)PaidShare) : null;
+    public long? BreakEven => Cost is { } cost ? (long)Math.Ceiling(cost * TaxFactor / PaidShare.ToDecimal()) : null;
 
     public long MinTried => Math.Min(Price, Variants.Min(one => one.MinTried) ?? Price);
 
@@ -89,7 +90,7 @@ internal sealed record Offer
     public PlannedPrice? Planned => Variants.All(one => one.Planned.Count > 0) ? Variants[0].Planned[0] : null;
 
     /// <summary>Returns the margin of one unit at a list price.</summary>
-    public double GetMargin(long price) => (double)((price * (decimal)PaidShare / TaxFactor) - Cost!.Value);
+    public double GetMargin(long price) => (double)((price * PaidShare.ToDecimal() / TaxFactor) - Cost!.Value);
 
     /// <summary>Returns the additional margin at a price, if the elasticity is off by some deviations.</summary>
     public double GetGain(long price, double deviations = 0)

@@ -1,5 +1,6 @@
 using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Prices;
+using Ecom.Shops;
 
 namespace Ecom.Forecasting.Advice;
 
@@ -31,8 +32,8 @@ internal sealed class PriceAdvisor(Offer offer)
     [
         .. _rules.GetPrices(
             _today,
-            (long)Math.Ceiling(_today * (1 - (decimal)_rules.MaxChange)),
-            (long)(_today * (1 + (decimal)_rules.MaxChange))),
+            (long)Math.Ceiling(_today * (1 - _rules.MaxChange.ToDecimal())),
+            (long)(_today * (1 + _rules.MaxChange.ToDecimal()))),
     ];
 
     public PriceAdvice Advise()

@@ -2,6 +2,7 @@ using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.PricePlans;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Reorders;
+using Ecom.Shops;
 
 namespace Ecom.Forecasting.Markdowns;
 
@@ -18,7 +19,7 @@ internal sealed class ClearedProduct
     public ClearedProduct(MarkdownRequest sent, PricedProduct product, ProductStock stock, PriceRules rules)
     {
         var price = product.Price!.Value;
-        var deepest = (long)Math.Ceiling(price * (1 - (decimal)sent.MaxDiscount));
+        var deepest = (long)Math.Ceiling(price * (1 - sent.MaxDiscount.ToDecimal()));
         var floor = Math.Max(deepest, sent.MinPrice ?? rules.GetFloor(stock.Cost, stock.TaxFactor));
         _limit = floor == deepest ? "maximum discount" : sent.MinPrice is null ? "cost and margin" : "minimum price";
         floor = rules.GetPrices(price, floor, price).FirstOrDefault(price);

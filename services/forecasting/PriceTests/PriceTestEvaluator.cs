@@ -1,4 +1,5 @@
 using Ecom.Forecasting.Algorithms.Pricing;
+using Ecom.Shops;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Forecasting.PriceTests;
@@ -21,7 +22,7 @@ internal sealed class PriceTestEvaluator(PriceTestPlan plan)
     private readonly double _change = Math.Log((double)plan.TestPrice / plan.Price);
 
     // The list price that just covers the cost, after tax and the usual discounts.
-    private readonly decimal? _cost = plan.Cost * plan.TaxFactor / (decimal)plan.PaidShare is var cost
+    private readonly decimal? _cost = plan.Cost * plan.TaxFactor / plan.PaidShare.ToDecimal() is var cost
         && cost < Math.Min(plan.Price, plan.TestPrice) ? cost : null;
 
     /// <param name="days">The consecutive days of the test so far, and of the weeks before it.</param>

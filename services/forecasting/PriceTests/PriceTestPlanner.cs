@@ -2,6 +2,7 @@ using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.PricePlans;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Reorders;
+using Ecom.Shops;
 
 namespace Ecom.Forecasting.PriceTests;
 
@@ -23,7 +24,7 @@ internal sealed class PriceTestPlanner(
         var all = await stocks.ReadAsync([.. tested.Select(one => one.ProductId)], cancellation);
         var start = Math.Clamp(first.DayNumber - stock.Today.DayNumber, 0, demand.Units.Length - days);
         var daily = all.Sum(one => one.Projection.Outlook.Sum(start, days)) / days;
-        var breakEven = (long?)(stock.Cost * stock.TaxFactor / (decimal)stock.PaidShare);
+        var breakEven = (long?)(stock.Cost * stock.TaxFactor / stock.PaidShare.ToDecimal());
         var floor = rules.GetFloor(stock.Cost, stock.TaxFactor);
         var testPrice = sent.TestPrice ?? PriceTestDesign.Propose(
             price, breakEven, daily, demand.Dispersion, product.Elasticity, one => rules.Round(price, one))

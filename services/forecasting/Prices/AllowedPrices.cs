@@ -17,7 +17,7 @@ internal static class AllowedPrices
 
     /// <summary>Returns the lowest price that leaves the minimum margin, or 1 if the cost is unknown.</summary>
     public static long GetFloor(this PriceRules rules, long? cost, decimal taxFactor = 1) =>
-        Math.Max(1, (long)Math.Ceiling((cost ?? 0) * taxFactor / (1 - (decimal)rules.MinMargin)));
+        Math.Max(1, (long)Math.Ceiling((cost ?? 0) * taxFactor / (1 - rules.MinMargin.ToDecimal())));
 
     /// <summary>Returns the prices with an allowed ending in a range, ascending. A long list is thinned out.</summary>
     public static IEnumerable<long> GetPrices(this PriceRules rules, long today, long min, long max)

@@ -1,3 +1,5 @@
+using Ecom.Shops;
+
 namespace Ecom.Fraud.Counters;
 
 /// <summary>Computes the values that counters would have had. Payments must be added oldest first.</summary>
@@ -83,7 +85,7 @@ internal sealed class CounterMemory(IReadOnlyList<Counter> counters)
         {
             if (_members is null)
             {
-                _sum += sign * (decimal)value;
+                _sum += sign * value.ToDecimal();
             }
             else if ((_members[value] = _members.GetValueOrDefault(value) + sign) == 0)
             {

@@ -55,8 +55,8 @@ internal sealed class FirstCurrencyStore(NpgsqlDataSource database, Shop shop, T
         var codes = shop.Description.Rates.Select(one => one.Currency.ToUpperInvariant()).Union([shop.BaseCurrency])
             .ToArray();
         var rates = Array.ConvertAll(codes, code => shop.FindMinorRate(code, clock.GetUtcNow()));
-        var scale = (decimal)Math.Pow(
-            10, shop.MinorDigits - Currencies.MinorDigits(ShopDescription.DefaultCurrency) ?? 0);
+        var scale = Math.Pow(
+            10, shop.MinorDigits - Currencies.MinorDigits(ShopDescription.DefaultCurrency) ?? 0).ToDecimal();
         for (var after = shop.BaseCurrency == ShopDescription.DefaultCurrency ? null : ""; after is not null;)
         {
             after = await connection.ExecuteScalarAsync<string>(

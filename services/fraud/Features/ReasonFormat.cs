@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ecom.Shops;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Fraud.Features;
@@ -24,7 +25,7 @@ internal static class ReasonFormat
         }
 
         var digits = Currencies.MinorDigits(currency) ?? 2;
-        var amount = Math.Round((decimal)minor / (decimal)Math.Pow(10, digits), digits);
+        var amount = Math.Round(minor.ToDecimal() / (decimal)Math.Pow(10, digits), digits);
         var format = amount == Math.Truncate(amount) ? "N0" : $"N{digits}";
         return $"{amount.ToString(format, CultureInfo.InvariantCulture)} {currency}";
     }

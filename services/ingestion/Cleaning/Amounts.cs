@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Contracts;
+using Ecom.Shops;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Ingestion.Cleaning;
@@ -38,7 +39,7 @@ internal static class Amounts
     public static Money InCurrencyOf(this Money money, Money other)
     {
         var extraDigits = Currencies.MinorDigits(other.Currency) - Currencies.MinorDigits(money.Currency);
-        return other.WithAmount((long)decimal.Round(money.Amount * (decimal)Math.Pow(10, extraDigits ?? 0)));
+        return other.WithAmount((long)decimal.Round(money.Amount * Math.Pow(10, extraDigits ?? 0).ToDecimal()));
     }
 
     /// <summary>Returns another amount in the same currency, at the same rate.</summary>

@@ -13,8 +13,9 @@ namespace Ecom.Ingestion.Operations;
 /// <summary>Gives an order or product the currency and tax that the shop chose only after it had arrived.</summary>
 internal sealed class FirstChoice(ShopOptions shop, MoneyConverter money)
 {
-    private readonly decimal _scale = (decimal)Math.Pow(
-        10, Currencies.MinorDigits(shop.BaseCurrency) - Currencies.MinorDigits(ShopDescription.DefaultCurrency) ?? 0);
+    private readonly decimal _scale = Math.Pow(
+        10, Currencies.MinorDigits(shop.BaseCurrency) - Currencies.MinorDigits(ShopDescription.DefaultCurrency) ?? 0)
+        .ToDecimal();
 
     /// <summary>Returns a currency of the order that cannot be converted, or null.</summary>
     public string? FindMissingRate(OrderHistory history) => history.Refunds

@@ -55,7 +55,7 @@ internal static class TrainerOptionsReader
     }
 
     private static string? GetRequirement<T>(string option) =>
-        _strict.GetTypeInfo(typeof(T)).Properties.FirstOrDefault(one => one.Name == option)?.PropertyType switch
+        _strict.GetTypeInfo<T>().Properties.FirstOrDefault(one => one.Name == option)?.PropertyType switch
         {
             { IsEnum: true } type => $"Must be one of {string.Join(", ", Enum.GetNames(type))}.",
             var type when type == typeof(int) || type == typeof(int?) => "Must be a whole number.",

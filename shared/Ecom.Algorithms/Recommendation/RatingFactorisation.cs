@@ -264,7 +264,7 @@ public sealed class RatingFactorisation
     }
 
     // A user's steps update only the sum. The update of each item's vector is derived exactly from its final value.
-    private void MoveRated(Ratings ratings, int user, Span<float> start, Span<float> end, float rate)
+    private void MoveRated(Ratings ratings, int user, ReadOnlySpan<float> start, Span<float> end, float rate)
     {
         var items = ratings.Items.AsSpan(ratings.Starts[user]..ratings.Starts[user + 1]);
         if (!_options.Implicit || items.Length == 0)

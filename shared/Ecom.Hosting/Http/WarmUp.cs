@@ -34,7 +34,7 @@ public static partial class WarmUp
         app.Services.GetRequiredService<IOptions<HealthCheckServiceOptions>>().Value.Registrations
             .Add(new HealthCheckRegistration("warm-up", check, failureStatus: null, tags: ["ready"]));
         app.Lifetime.ApplicationStarted.Register(
-            () => check.Completion = Task.WhenAny(Task.Run(() => RunAsync(app, path, warmUp)), Task.Delay(_timeout)));
+            () => check.Completion = Task.Run(() => RunAsync(app, path, warmUp)).WaitAsync(_timeout));
     }
 
     /// <summary>Converts a listen address to an address that reaches the server from the same machine.</summary>

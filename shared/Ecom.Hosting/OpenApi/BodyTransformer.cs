@@ -22,7 +22,7 @@ internal sealed class BodyTransformer : IOpenApiOperationTransformer
             operation.RequestBody ??= new OpenApiRequestBody
             {
                 Required = true,
-                Content = new Dictionary<string, OpenApiMediaType>(),
+                Content = new Dictionary<string, IOpenApiMediaType>(),
             };
             operation.RequestBody.Content![body.ContentType] = new OpenApiMediaType
             {
@@ -34,7 +34,7 @@ internal sealed class BodyTransformer : IOpenApiOperationTransformer
         if (operation.RequestBody?.Content is { } contents)
         {
             var example = metadata.OfType<BodyExample>().LastOrDefault()?.Json;
-            foreach (var content in contents.Values)
+            foreach (var content in contents.Values.OfType<OpenApiMediaType>())
             {
                 content.Example ??= Parse(example) ?? FindExample(content.Schema);
             }

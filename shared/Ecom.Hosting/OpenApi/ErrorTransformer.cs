@@ -50,9 +50,9 @@ internal sealed class ErrorTransformer : IOpenApiOperationTransformer
             document.AddComponent(name, new OpenApiResponse
             {
                 Description = _meanings.GetValueOrDefault(status, name),
-                Content = new Dictionary<string, OpenApiMediaType>
+                Content = new Dictionary<string, IOpenApiMediaType>
                 {
-                    ["application/problem+json"] = new()
+                    ["application/problem+json"] = new OpenApiMediaType
                     {
                         Schema = new OpenApiSchemaReference(nameof(Problem), document),
                     },

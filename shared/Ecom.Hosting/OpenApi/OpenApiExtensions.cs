@@ -61,6 +61,8 @@ public static class OpenApiExtensions
     internal static void AddApiReference(this IServiceCollection services, string service) =>
         services.AddOpenApi(options =>
         {
+            // The generators that shops use for their clients read 3.1.
+            options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
             options.CreateSchemaReferenceId = SchemaTransformer.GetReferenceId;
             options.AddSchemaTransformer(new SchemaTransformer())
                 .AddOperationTransformer(new OperationTransformer())

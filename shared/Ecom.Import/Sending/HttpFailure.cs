@@ -20,6 +20,7 @@ public static class HttpFailure
     /// <summary>Explains a request that received no response.</summary>
     public static string Describe(Exception error) => error.InnerException switch
     {
+        AuthenticationException { InnerException: AuthenticationException } outer => Describe(outer),
         AuthenticationException tls when tls.Message.Contains("certificate", StringComparison.Ordinal) =>
             $"has a certificate that is not trusted ({tls.Message}). Check its host name and expiry date. For a "
             + "private CA, set SSL_CERT_FILE to the CA's PEM file, or add the CA to the keychain on macOS.",

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Import.Events;
 using Ecom.Import.Mappings;
 

@@ -22,7 +22,7 @@ beforeEach(() => {
     { ownKeys: () => [...kept.keys()], getOwnPropertyDescriptor: () => ({ enumerable: true, configurable: true }) });
   globalThis.location = { pathname: "/mugs" };
   globalThis.document = { referrer: "" };
-  globalThis.navigator = { userAgent: "a browser" };
+  Object.defineProperty(globalThis, "navigator", { value: { userAgent: "a browser" }, configurable: true });
   globalThis.addEventListener = () => {};
   globalThis.fetch = async (address, request) => {
     const { batch, writeKey } = JSON.parse(request.body);

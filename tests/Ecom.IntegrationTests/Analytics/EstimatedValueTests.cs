@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Ecom.Contracts.Payments;
 using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.Forecasting;

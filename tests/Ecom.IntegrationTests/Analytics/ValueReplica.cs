@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Api.Analytics;
 using Ecom.Hosting.Keys;
 using Ecom.Testing;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Testing;
 using Xunit;
 using static Ecom.IntegrationTests.Connectors.VendorSamples;

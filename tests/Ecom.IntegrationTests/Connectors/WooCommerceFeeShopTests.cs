@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Storage.Postgres;
 using Ecom.Testing.Recordings;
 using Xunit;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Console.Metrics;
 using Ecom.Hosting.Keys;
 using Microsoft.Extensions.DependencyInjection;

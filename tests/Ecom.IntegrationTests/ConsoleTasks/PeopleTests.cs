@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Ecom.Console.Accounts;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using System.Net.Http.Json;
 using Ecom.Cli.Infrastructure;
 using Ecom.Console.Accounts;
 using Ecom.Hosting.Keys;

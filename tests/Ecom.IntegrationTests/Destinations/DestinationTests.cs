@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Net.Http.Json;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Dapper;
 using Ecom.Cli.Backup;
 using Ecom.Cli.Infrastructure;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Backup;
@@ -224,7 +223,7 @@ public sealed class RestoreTests : IAsyncLifetime
     private async Task WaitForRequestsAsync(HostedSystem system)
     {
         await Eventually.ReadAsync(
-            () => GetAsync("ingestion", "/v1/privacy/requests?state=pending"), pending => !pending.Rows().Any());
+            () => GetAsync("ingestion", "/v1/privacy/requests?state=pending"), pending => pending.Rows().Count == 0);
         await system.SettleAsync();
     }
 

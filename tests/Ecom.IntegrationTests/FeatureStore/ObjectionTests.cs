@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
 using Ecom.Hosting.Keys;

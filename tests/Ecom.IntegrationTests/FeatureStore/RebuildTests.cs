@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Cli.Services;
 using Ecom.Contracts.Behaviour;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Xunit;
 using static Ecom.IntegrationTests.Forecasting.RunningForecasting;
 

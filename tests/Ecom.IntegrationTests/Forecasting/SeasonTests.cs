@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Dapper;
 using Ecom.Api.Forecasting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Dapper;
 using Ecom.Fraud;
 using Ecom.Fraud.Alerts;

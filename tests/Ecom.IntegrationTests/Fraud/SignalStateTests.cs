@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Api.Fraud;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Payments;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Storage.Retention;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;

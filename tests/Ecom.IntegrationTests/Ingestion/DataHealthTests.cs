@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Api.Ingestion;
 using Ecom.Testing;
 using Xunit;

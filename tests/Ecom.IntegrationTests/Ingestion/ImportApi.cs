@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text;
 using Ecom.Import.Sending;
 using Ecom.Testing;

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text;
 using Ecom.Import.Sending;

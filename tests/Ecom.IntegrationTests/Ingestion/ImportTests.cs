@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text;
 using Ecom.Cli.Import;
 using Ecom.Import.Mappings;

@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using Dapper;
@@ -116,7 +115,7 @@ public sealed class IngestionFixture : IAsyncLifetime
         var text = await response.Content.ReadAsStringAsync();
         return new Reply(
             (int)response.StatusCode, response.Content.Headers.ContentType?.MediaType, response.Headers,
-            text.Length == 0 ? default : JsonDocument.Parse(text).RootElement);
+            text.Length == 0 ? default : JsonElement.Parse(text));
     }
 
     public Task<JsonElement> GetAsync(string path, string scope) => GetAsync(Service, path, scope);

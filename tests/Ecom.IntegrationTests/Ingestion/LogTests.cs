@@ -39,7 +39,7 @@ public sealed class LogTests(IngestionFixture ingestion) : IClassFixture<Ingesti
             var row = sent[message.GetProperty("messageId").GetGuid()];
             Assert.StartsWith(message.GetProperty("type").GetString() + ",", row.Type, StringComparison.Ordinal);
             Assert.True(JsonElement.DeepEquals(
-                JsonDocument.Parse(row.Body).RootElement, message.GetProperty("body")));
+                JsonElement.Parse(row.Body), message.GetProperty("body")));
         }
 
         Assert.Equal(

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Testing;
@@ -165,7 +164,7 @@ public sealed class RecordingTests(IngestionFixture ingestion) : IClassFixture<I
             "select body from events where subject = 'mug' and kind = 'ProductChanged' order by position");
         Assert.Equal(
             [1, 2, 3],
-            bodies.Select(body => JsonDocument.Parse(body).RootElement.GetProperty("version").GetInt32()));
+            bodies.Select(body => JsonElement.Parse(body).GetProperty("version").GetInt32()));
     }
 
     [Fact]

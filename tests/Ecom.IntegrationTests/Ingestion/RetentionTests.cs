@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Dapper;
 using Ecom.Ingestion.RawLog;
 using Ecom.Ingestion.Retention;

@@ -56,7 +56,7 @@ public sealed record SentRequest(string Path, string Body)
         var text = await response.Content.ReadAsStringAsync();
         return new Reply(
             (int)response.StatusCode, response.Content.Headers.ContentType?.MediaType, response.Headers,
-            text.Length == 0 ? default : JsonDocument.Parse(text).RootElement);
+            text.Length == 0 ? default : JsonElement.Parse(text));
     }
 
     private static byte[] Compress(string text, string how)

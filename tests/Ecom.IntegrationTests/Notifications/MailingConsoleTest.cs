@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Console;
 using Ecom.Console.Accounts;
 using Ecom.Console.Notifications;

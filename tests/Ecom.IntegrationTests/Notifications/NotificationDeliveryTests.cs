@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
-using System.Net.Http.Json;
 using Ecom.Console.Accounts;
 using Ecom.Console.Notifications;
 using Ecom.Hosting.Keys;

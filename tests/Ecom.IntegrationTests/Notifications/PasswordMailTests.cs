@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Console.Accounts;
 using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.Testing.Infrastructure;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Ecom.Api.Ingestion;
 using Ecom.Fraud.Privacy;
 using Ecom.Hosting.Keys;

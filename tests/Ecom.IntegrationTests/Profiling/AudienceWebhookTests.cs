@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using Dapper;
 using Ecom.Contracts.Customers;
@@ -48,7 +47,7 @@ public sealed class AudienceWebhookTests(Backends backends) : ProfilingFixture(b
         });
         var call = await Eventually.ReadAsync(
             () => Task.FromResult(_received.ElementAtOrDefault(1)), one => one is not null);
-        var body = JsonDocument.Parse(call!.Body).RootElement;
+        var body = JsonElement.Parse(call!.Body);
         var data = body.GetProperty("data");
         Assert.Equal(
             ("audience.entered", french, "ann", "consent"),

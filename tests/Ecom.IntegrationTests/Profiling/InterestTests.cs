@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Client;
 using Ecom.Contracts;
@@ -127,7 +126,7 @@ public sealed class InterestTests(Backends backends) : ProfilingFixture(backends
             using var response = await Service.CreateClient("read").GetAsync($"/v1/customers/{customer}/profile");
             return response.IsSuccessStatusCode
                 ? (await response.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("interests")
-                : JsonDocument.Parse("{\"categories\":{}}").RootElement;
+                : JsonElement.Parse("{\"categories\":{}}");
         },
         fits);
 }

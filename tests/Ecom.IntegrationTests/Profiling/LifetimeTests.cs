@@ -47,7 +47,7 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
         await PublishAsync(Order("back", "c13", _clock.GetUtcNow()));
         await Eventually.BeTrueAsync(async () =>
         {
-            var profile = JsonDocument.Parse((await ReadAsync("/v1/customers/c13/profile")).Text).RootElement;
+            var profile = JsonElement.Parse((await ReadAsync("/v1/customers/c13/profile")).Text);
             return profile.GetProperty("predictions") is { ValueKind: JsonValueKind.Object } predicted
                 && predicted.GetProperty("active").GetDouble() > 2 * gone.Active;
         });

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using Ecom.Contracts.Customers;
 using Ecom.Storage.Erasure;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;

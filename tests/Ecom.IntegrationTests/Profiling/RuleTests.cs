@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Dapper;
 using Ecom.Contracts.Catalogue;
 using Ecom.Shops.Tables;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Ecom.Contracts.Customers;
 using Ecom.Contracts.Profiles;
 using Ecom.Testing;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Dapper;
 using Ecom.Hosting.Jobs;
 using Ecom.Storage.Jobs;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Ecom.Api.Recommendation;
 using Ecom.Contracts.Behaviour;
@@ -94,7 +93,8 @@ public sealed class RolloutTests : IAsyncLifetime
         (await _shop.Ops.PostAsync("/v1/generations", null)).EnsureSuccessStatusCode();
         await Eventually.BeTrueAsync(() => Current.Candidate?.Model.Generation.Number == 4);
         var redis = _shop.Service.Services.GetRequiredService<IConnectionMultiplexer>();
-        await using var admin = await ConnectionMultiplexer.ConnectAsync($"{redis.Configuration},allowAdmin=true");
+        await using var admin = await ConnectionMultiplexer.ConnectAsync(
+            redis.Configuration, options => options.AllowAdmin = true);
         await admin.GetServers()[0].FlushDatabaseAsync(redis.GetDatabase().Database);
         await Eventually.BeTrueAsync(() => Current.Candidate?.Model.Generation.Number == 6);
 

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;

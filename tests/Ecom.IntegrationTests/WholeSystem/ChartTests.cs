@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Ecom.Cli.Demo;
 using Ecom.IntegrationTests.ConsoleTasks;
 using Xunit;

@@ -107,7 +107,7 @@ public sealed class Replica
             _passesProbe = failures == 0 || (_passesProbe && failures < (int)probe["failureThreshold"]!);
             RecordMemory(process);
             var period = TimeSpan.FromSeconds(_passesProbe ? (int)probe["periodSeconds"]! : 1);
-            await Task.WhenAny(exit, Task.Delay(period, TimeProvider.System));
+            await exit.WaitAsync(period).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         _passesProbe = false;

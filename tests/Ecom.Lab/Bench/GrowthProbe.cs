@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net.Http.Json;
 using Ecom.Cli.Training;
 using Ecom.Lab.Bench.Faults;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net.Http.Json;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Import.Sending;

@@ -95,7 +95,7 @@ public sealed class IngestionClientTests
         await platform.Client().SendAsync(
             ShopEvent.OrderCompleted("o", [new OrderedProduct("p", 2.5m)]) with { UserId = "u" });
 
-        var sent = JsonDocument.Parse(platform.Bodies[0]).RootElement.GetProperty("batch")[0];
+        var sent = JsonElement.Parse(platform.Bodies[0]).GetProperty("batch")[0];
         Assert.Equal("Order Completed", sent.GetProperty("event").GetString());
         Assert.False(sent.TryGetProperty("anonymousId", out _));
         Assert.False(sent.GetProperty("properties").TryGetProperty("currency", out _));
@@ -127,7 +127,7 @@ public sealed class IngestionClientTests
             var response = new HttpResponseMessage(status);
             if (status == HttpStatusCode.OK)
             {
-                var results = JsonDocument.Parse(body).RootElement.GetProperty("batch").EnumerateArray()
+                var results = JsonElement.Parse(body).GetProperty("batch").EnumerateArray()
                     .Select(e => new
                     {
                         messageId = e.GetProperty("messageId").GetString(), status = "accepted", eventId = Guid.Empty,

@@ -15,6 +15,7 @@ public sealed partial class ReadmeTests
         global using System.IO;
         global using System.Linq;
         global using System.Net.Http;
+        global using System.Net.Http.Json;
         global using System.Threading;
         global using System.Threading.Tasks;
 

@@ -1,5 +1,6 @@
 using Ecom.Console.Components;
 using Ecom.Rules.Syntax;
+using Ecom.Shops;
 using Ecom.Shops.Tables;
 
 namespace Ecom.UnitTests.Console;
@@ -15,7 +16,7 @@ public sealed class TypedNumberTests
     [InlineData("£4.80", null)]
     [InlineData("1e3", null)]
     public void A_number_is_read_only_if_it_has_one_meaning(string text, double? expected) =>
-        Assert.Equal((decimal?)expected, TypedNumber.Parse(text));
+        Assert.Equal(expected?.ToDecimal(), TypedNumber.Parse(text));
 
     [Theory]
     [InlineData("de", "1.299,00", 2, 1299.0)]
@@ -32,7 +33,7 @@ public sealed class TypedNumberTests
     {
         Locale.Current = Locale.Find(tag);
 
-        Assert.Equal((decimal?)expected, TypedNumber.Parse(text, digits));
+        Assert.Equal(expected?.ToDecimal(), TypedNumber.Parse(text, digits));
     }
 
     [Theory]

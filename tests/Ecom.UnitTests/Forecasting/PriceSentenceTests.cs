@@ -8,6 +8,7 @@ using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Markdowns;
 using Ecom.Forecasting.PriceTests;
 using Ecom.Forecasting.Reorders;
+using Ecom.Shops;
 
 namespace Ecom.UnitTests.Forecasting;
 
@@ -54,7 +55,7 @@ public sealed class PriceSentenceTests
             Assert.StartsWith(advice.Action, text, StringComparison.OrdinalIgnoreCase);
             Assert.Equal(advice.Test?.Price ?? price, 100 * Read(text, "€#"));
             Assert.Equal(advice.ExpectedGain, 100 * Read(text, "earn €# more") ?? 0);
-            Assert.Equal((decimal?)advice.ChanceOfGain, Read(text, "gain is #%") / 100);
+            Assert.Equal(advice.ChanceOfGain?.ToDecimal(), Read(text, "gain is #%") / 100);
             Assert.Equal(advice.Test?.Weeks, Read(text, "for # weeks"));
             Assert.DoesNotMatch(" 0% (fewer|more)", text);
             Claims(text, "Raise|fewer units", price > today && advice.ExpectedGain > 0);
@@ -83,7 +84,7 @@ public sealed class PriceSentenceTests
 
                 Assert.Equal((decimal)Math.Round(outcome.Leftover), Read(text, "leftover is #") ?? 0);
                 Assert.Equal(one.Units, Read(text, @"\d of #") ?? 0);
-                Assert.Equal((decimal)outcome.ChanceOfClearing, Read(text, "selling out is #%") / 100 ?? 1);
+                Assert.Equal(outcome.ChanceOfClearing.ToDecimal(), Read(text, "selling out is #%") / 100 ?? 1);
                 Claims(text, "clears|forecast to sell|no stock", outcome.Leftover < 1);
                 Claims(text, "No markdown", one.Steps.Count == 0);
                 Claims(text, "cannot clear", all.Sum(variant => variant.WithMarkdown.Leftover) > 0);

@@ -1,6 +1,7 @@
 using System.Text;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
+using Ecom.Shops;
 
 namespace Ecom.UnitTests.Import;
 
@@ -48,10 +49,10 @@ public sealed partial class ProposalTests : IDisposable
     [InlineData("share", 205)]
     [InlineData("order-amount", 249.70)]
     [InlineData("included", 250)]
-    public void A_discount_below_one_is_a_question(string answer, decimal revenue)
+    public void A_discount_below_one_is_a_question(string answer, double revenue)
     {
         Assert.Equal(["discount=share"], Ask(Write(Discounted)));
-        Assert.Equal((2, 2, revenue), Totals(Read(Write(Discounted), $"discount={answer}")));
+        Assert.Equal((2, 2, revenue.ToDecimal()), Totals(Read(Write(Discounted), $"discount={answer}")));
     }
 
     [Fact]

@@ -29,7 +29,7 @@ public sealed class ProductAvailabilityTests
     [InlineData("""{"attributes":{"a:b":"red"}}""", "$.attributes")]
     [InlineData("""{"attributes":{"colour":{"x":1}}}""", "$.attributes.colour")]
     public void Invalid_values_are_rejected(string fields, string path) => Assert.Equal(
-        path, ReadProduct(JsonDocument.Parse(fields).RootElement).Rejection!.Path);
+        path, ReadProduct(JsonElement.Parse(fields)).Rejection!.Path);
 
     private static ReadEvent ReadProduct(object fields)
     {

@@ -109,7 +109,7 @@ public sealed class CandidateRetrievalTests
             Cursor = null,
         };
         var text = ResponseWriter.Write(head, candidates.Items, [0, 2], retrieval.State).ToString();
-        var items = JsonDocument.Parse(text).RootElement.GetProperty("items");
+        var items = JsonElement.Parse(text).GetProperty("items");
         Assert.Equal("segment", items[0].GetProperty("source").GetString());
         Assert.Equal(
             """{"code":"popular_in_segment","text":"Popular with customers like you","""

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Ecom.Rules;
 using Ecom.Rules.Syntax;
+using Ecom.Shops;
 
 namespace Ecom.Console.Customers.Audiences;
 
@@ -65,7 +66,7 @@ public sealed record Clause(ConditionField Field, string Operator, string? Value
             : IsList ? $"({string.Join(", ", Value.Split(',').Select(Quote))})"
             : Field.Kind is FieldKind.Text or FieldKind.Audience ? Quote(Value)
             : Field.Kind == FieldKind.Money && currency is not null && Number is { } major
-                ? string.Create(_culture, $"{(decimal)major} {currency}")
+                ? string.Create(_culture, $"{major.ToDecimal()} {currency}")
             : (Number * GetUnit(Field, minorDigits))?.ToString("G15", _culture);
         return left is null || (right is null && HasValue) ? null
             : Field.Kind == FieldKind.Audience ? $"{(Operator == "in" ? "" : "not ")}{left}({right})"

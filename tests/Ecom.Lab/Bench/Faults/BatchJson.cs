@@ -1,5 +1,3 @@
-using System.Net.Http.Json;
-
 namespace Ecom.Lab.Bench.Faults;
 
 /// <summary>Serializes event batches and parses ingestion's responses.</summary>

@@ -148,7 +148,7 @@ public sealed class BlendTests
             .. reports.Where(text => text.EndsWith("of work", StringComparison.Ordinal))
                 .Select(text => first[text.Split(' ')[0]]),
         ];
-        Assert.True(inOrder[..4].Min() >= inOrder[4..].Max(), string.Join('\n', reports));
+        Assert.True(inOrder.Take(4).Min() >= inOrder.Skip(4).Max(), string.Join('\n', reports));
     }
 
     [Fact]
