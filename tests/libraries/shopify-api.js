@@ -48,7 +48,7 @@ function check(document, isBulk) {
   const enter = (field) => {
     const [type, name, here] = [types.getType(), field.name.value, { ...parents.at(-1) }];
     if (isConnection(type)) {
-      const first = Number(field.arguments.find((one) => one.name.value === "first")?.value.value);
+      const first = Number(field.arguments?.find((one) => one.name.value === "first")?.value.value);
       const node = graphql.getNamedType(graphql.getNamedType(type).getFields().nodes.type);
       const isNode = (graphql.isAbstractType(node) ? schema.getPossibleTypes(node) : [node])
         .every((object) => object.getInterfaces().some((one) => one.name === "Node"));

@@ -109,7 +109,7 @@ internal static class IngestionProblems
     public static ProblemHttpResult UnknownCompression(HttpContext context, string encoding)
     {
         // RFC 7694: a 415 response lists the accepted encodings in Accept-Encoding.
-        const string Known = "gzip, br, deflate";
+        const string Known = "gzip, br, deflate, zstd";
         context.Response.Headers.AcceptEncoding = Known;
         return ApiErrors.Create(
             StatusCodes.Status415UnsupportedMediaType,

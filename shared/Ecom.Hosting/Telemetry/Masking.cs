@@ -23,7 +23,6 @@ public static class Masking
         "network.peer.address",
         "http.client_ip",
         "enduser.id",
-        "url.query",
         "user.email",
         "user.full_name",
         "user.name",

@@ -15,6 +15,7 @@ public sealed class BodyTests(IngestionFixture ingestion)
     [InlineData("gzip")]
     [InlineData("deflate")]
     [InlineData("br")]
+    [InlineData("zstd")]
     public async Task A_compressed_body_is_read(string compression)
     {
         var reply = await Batch(IngestionFixture.View(compression), compression).ToAsync(ingestion.Service);
@@ -25,13 +26,13 @@ public sealed class BodyTests(IngestionFixture ingestion)
     [Fact]
     public async Task An_unknown_compression_is_reported()
     {
-        var request = Batch(IngestionFixture.View("unknown"), "zstd");
+        var request = Batch(IngestionFixture.View("unknown"), "compress");
 
         var reply = await request.ToAsync(ingestion.Service);
 
         Assert.Equal(415, reply.Status);
-        Assert.Contains("zstd", reply.Body.GetProperty("detail").GetString(), StringComparison.Ordinal);
-        Assert.Equal(["gzip, br, deflate"], reply.Headers.GetValues("Accept-Encoding"));
+        Assert.Contains("compress", reply.Body.GetProperty("detail").GetString(), StringComparison.Ordinal);
+        Assert.Equal(["gzip, br, deflate, zstd"], reply.Headers.GetValues("Accept-Encoding"));
     }
 
     [Theory]

@@ -11,7 +11,7 @@ public sealed record SentRequest(string Path, string Body)
 {
     public string? ContentType { get; init; } = "application/json";
 
-    /// <summary>gzip, deflate or br.</summary>
+    /// <summary>gzip, deflate, zstd or br.</summary>
     public string? Compression { get; init; }
 
     /// <summary>The user name of HTTP Basic.</summary>
@@ -66,6 +66,7 @@ public sealed record SentRequest(string Path, string Body)
         {
             "gzip" => new GZipStream(compressed, CompressionLevel.Fastest),
             "deflate" => new ZLibStream(compressed, CompressionLevel.Fastest),
+            "zstd" => new ZstandardStream(compressed, CompressionLevel.Fastest),
             _ => new BrotliStream(compressed, CompressionLevel.Fastest),
         })
         {

@@ -6,6 +6,7 @@ using Ecom.Testing.Infrastructure;
 using MassTransit;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Npgsql;
 using StackExchange.Redis;
 
@@ -73,8 +74,10 @@ internal sealed class LentHost
     /// <summary>Starts a further replica, which the test must stop.</summary>
     public async Task<ServiceHost> StartReplicaAsync()
     {
-        var replica = await HostedSystem.StartServiceAsync(
-            _name, Settings, prepare: services => _registrations = services.AddSingleton<TimeProvider>(_clock));
+        // Between tests the jobs are stopped without their host, which would take that for their failure.
+        var replica = await HostedSystem.StartServiceAsync(_name, Settings, prepare: services => _registrations =
+            services.AddSingleton<TimeProvider>(_clock).Configure<HostOptions>(
+                host => host.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore));
         _replicas.Add(replica);
         return replica;
     }
