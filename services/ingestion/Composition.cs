@@ -222,7 +222,8 @@ internal static class Composition
         services.AddSingleton<UploadCipher>().AddSingleton<UploadStore>().AddSingleton<ImportStore>();
         services.AddSingleton<RowOwners>().AddSingleton<RejectedRowStore>().AddSingleton<ImportPrivacyStore>();
         services.AddSingleton<SavedMappingStore>().AddSingleton<EarlierImportStore>().AddSingleton<HistoryWriter>();
-        services.AddSingleton<TakenNumbers>().AddHosted<ImportJob>().AddHostedService<ImportRetentionJob>();
+        services.AddSingleton<TakenNumbers>().AddSingleton<ExpectedRejections>();
+        services.AddHosted<ImportJob>().AddHostedService<ImportRetentionJob>();
         services.AddSingleton<FirstTrainingStore>().AddHostedService<FirstTrainingJob>();
     }
 

@@ -104,6 +104,11 @@ internal static class ImportCommand
         var now = TimeProvider.System.GetUtcNow();
         var trains = !parsed.GetValue(_noTraining);
         using var history = await Task.Run(() => Read(parsed, reader, own, import, now), cancellation);
+        if (target is not null)
+        {
+            await MissingRates.AnnounceAsync(history, target, cancellation);
+        }
+
         var report = ImportReport.Create(string.Join(", ", files.Select(Path.GetFileName)), history, shop.Currency);
         ImportPrompts.Write(HistoryDisplay.Lines(history, report, shop)
             .Concat(HistoryDisplay.SampleLines(ReadingSample.Create(history, text => text)))

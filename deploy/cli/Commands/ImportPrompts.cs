@@ -52,11 +52,6 @@ internal static class ImportPrompts
             var (field, table) = fields[id];
             answers[id] = Choose(field.Label, field.Choices.OrderBy(one => one != field.Value),
                 choice => field.Describe(choice, table.Columns));
-            if (field.Partner is { } partner)
-            {
-                answers[partner] = fields[partner].Field.Value;
-            }
-
             return true;
         }
 

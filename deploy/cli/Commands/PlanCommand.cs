@@ -23,8 +23,16 @@ internal static class PlanCommand
 
     private static readonly Option<string?> _charset = new("--charset")
     {
-        Description = "Code page of a file that is not Unicode, such as windows-1250. Default windows-1252.",
+        Description = "Code page of a file that is not Unicode, such as windows-1252.",
     };
+
+    private static readonly Option<string?>[] _formats =
+    [
+        new("--separator") { Description = "The separator: comma, semicolon, tab or bar." },
+        new("--dates") { Description = "The dates: day-first, month-first, or a language such as de." },
+        new("--decimal") { Description = "The decimal separator: point or comma." },
+        new("--ids") { Description = "Whether ids such as 4,711 are numbers or stay as-written." },
+    ];
 
     private static readonly Option<bool> _json = new("--json") { Description = "Prints JSON." };
 
@@ -104,8 +112,11 @@ internal static class PlanCommand
         {
             _file, _charset, _json,
         };
+        Array.ForEach(_formats, command.Add);
         command.SetAction((parsed, cancellation) => SendAsync(
             what,
+            string.Join('&', _formats.Where(one => parsed.GetValue(one) is not null)
+                .Select(one => $"{one.Name[2..]}={Uri.EscapeDataString(parsed.GetValue(one)!)}")),
             parsed.GetRequiredValue(_file),
             parsed.GetValue(_charset),
             parsed.GetValue(_json),
@@ -114,7 +125,7 @@ internal static class PlanCommand
     }
 
     private static async Task<int> SendAsync(
-        string what, FileInfo file, string? charset, bool json, CancellationToken cancellation)
+        string what, string formats, FileInfo file, string? charset, bool json, CancellationToken cancellation)
     {
         if (!file.Exists)
         {
@@ -132,8 +143,8 @@ internal static class PlanCommand
 
         // Plans replace earlier ones. Market prices are appended.
         async Task Send() => response = (await (what == "market-prices"
-            ? system.PostAsync("forecasting", $"/v1/{what}", sheet, cancellation)
-            : system.PutAsync("forecasting", $"/v1/{what}", sheet, cancellation)))!;
+            ? system.PostAsync("forecasting", $"/v1/{what}?{formats}", sheet, cancellation)
+            : system.PutAsync("forecasting", $"/v1/{what}?{formats}", sheet, cancellation)))!;
         if (json)
         {
             await Send();

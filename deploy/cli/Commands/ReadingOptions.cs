@@ -18,10 +18,10 @@ internal static class ReadingOptions
         Description = "Answers a question about a file, as ID=VALUE. Repeat it for each question.",
     };
 
-    private static readonly Option<string?> _dates = new Option<string?>("--dates")
+    private static readonly Option<string?> _dates = new("--dates")
     {
-        Description = "The order of day and month in dates such as 05/03/2026.",
-    }.AcceptOnlyFromAmong("day-first", "month-first");
+        Description = "The dates: day-first, month-first, a language such as de, or a pattern such as d.M.yy.",
+    };
 
     private static readonly Option<string?> _decimal = new Option<string?>("--decimal")
     {
@@ -40,7 +40,7 @@ internal static class ReadingOptions
 
     private static readonly Option<string?> _encoding = new("--encoding")
     {
-        Description = "Encoding of text, such as windows-1251. Default: detects UTF-8, UTF-16 or cp1252.",
+        Description = "Encoding of text, such as windows-1252. Default: UTF-8, or what a byte order mark says.",
     };
 
     private static readonly Option<string?> _timeZone = new("--time-zone")

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
+using Ecom.Import.Tables;
 
 namespace Ecom.Cli.Import;
 
@@ -25,10 +26,10 @@ internal sealed class ShopImport(
         // Events are deduplicated by id, so changing the id format would count earlier imports twice.
         var options = new ImportOptions { Ids = "as-written", Mappings = [] };
         using var reader = new HistoryReader(options.ToReadOptions(shop));
-        reader.Read(files, [], rows => progress("Reading", rows, 0));
-        reader.ResolveFormats();
         var now = clock.GetUtcNow();
-        using var history = reader.Build(EarlierShift ?? FindShift(reader, moveToPresent, now), now);
+        using var history = reader.Preview(
+            [.. files.Select(ByteSource.FromFile)], [], rows => progress("Reading", rows, 0),
+            () => EarlierShift ?? FindShift(reader, moveToPresent, now), now);
         reader.RequireAnswers();
         return await SendAsync(history, options, train: false, progress, cancellation);
     }

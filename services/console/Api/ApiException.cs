@@ -15,6 +15,9 @@ public sealed class ApiException(HttpStatusCode status, string message) : Except
     /// <summary>The validation messages, each starting with the name of its field.</summary>
     public IReadOnlyList<string> Details { get; init; } = [];
 
+    /// <summary>What the service must know about the format of an uploaded file, or null.</summary>
+    public FormatQuestion? Question { get; init; }
+
     public static ApiException Unavailable(string service) => new(
         HttpStatusCode.ServiceUnavailable,
         $"The {service.Replace('-', ' ')} service is unavailable. Try again in a moment.");
@@ -39,7 +42,13 @@ public sealed class ApiException(HttpStatusCode status, string message) : Except
                 $"{problem.Title?.TrimEnd('.') ?? "Not found"}.",
             _ => problem.Detail ?? problem.Title ?? Unavailable(service).Message,
         };
-        return new ApiException(response.StatusCode, message) { Details = [.. details] };
+        return new ApiException(response.StatusCode, message)
+        {
+            Details = [.. details],
+            Question = problem.Extensions.TryGetValue("question", out var asked) && asked is JsonElement question
+                ? question.Deserialize<FormatQuestion>(JsonSerializerOptions.Web)
+                : null,
+        };
     }
 
     private static async Task<ValidationProblemDetails> ReadProblemAsync(

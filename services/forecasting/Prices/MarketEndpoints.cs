@@ -30,7 +30,7 @@ internal static class MarketEndpoints
             .WithSummary("Records competitors' prices.")
             .WithDescription($"A JSON request contains up to {MaxPrices} prices. The last price of each day is used. A "
                 + "CSV file has the columns productId, competitor, day and price (a decimal amount such as 12.99), and "
-                + "optionally currency and source.")
+                + "optionally currency and source. The parameters separator, dates, decimal and ids state its format.")
             .Accepts<MarketPriceRequest[]>("application/json")
             .RequireScope(Scopes.Ops, Scopes.Planning).Audited();
 
@@ -83,7 +83,7 @@ internal static class MarketEndpoints
     }
 
     private static async Task<Ok<FileResponse>> PostMarketPriceFile(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         MarketPriceStore market,
         Shop shop,
         CancellationToken cancellation)

@@ -182,17 +182,18 @@ internal static class PurchaseEndpoints
         Respond((await store.ChangeAsync(number, order => order?.Cancel(), GetName(user), cancellation)).After);
 
     private static async Task<Ok<FileResponse>> PutPurchaseOrders(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         PurchaseStore store,
         PurchaseReader reader,
         SupplierStore suppliers,
         Shop shop,
+        ClaimsPrincipal user,
         TimeProvider clock,
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(request, PurchaseFile.Required, PurchaseFile.Optional, cancellation);
         await new PurchaseFile(file, store, reader, suppliers, shop, clock.GetUtcNow())
-            .SaveAsync(GetName(request.HttpContext.User), cancellation);
+            .SaveAsync(GetName(user), cancellation);
         return TypedResults.Ok(file.ToResponse());
     }
 

@@ -76,6 +76,8 @@ internal sealed class PurchaseFile(
             throw new InvalidFieldException("placedOn", $"Enter today or a day of the last {MaxYearsAgo} years.");
         }
 
+        // A question about the decimal sign must come before the first order is saved.
+        _ = line.Amount("unitPrice");
         return new Row(line, line.RequiredText("number"), line.RequiredText("productId"), quantity)
         {
             Supplier = _names.GetId(line.Value("supplier")),

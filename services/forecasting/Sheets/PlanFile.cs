@@ -4,8 +4,7 @@ using Ecom.Hosting.Http;
 using Ecom.Import;
 using Ecom.Import.Mappings;
 using Ecom.Import.Tables;
-using Ecom.Shops;
-using Microsoft.Net.Http.Headers;
+using Ecom.Uploads;
 
 namespace Ecom.Forecasting.Sheets;
 
@@ -28,8 +27,9 @@ internal sealed class PlanFile
     private readonly List<string> _warnings = [];
 
     // A workbook may have a sheet for each kind of plan, or sheets with the same columns, such as one per supplier.
-    private PlanFile(PlanSheet[] sheets, PlanColumns columns, string kind, string currency)
+    private PlanFile(PlanSheet[] sheets, PlanColumns columns, SheetRequest request)
     {
+        var kind = Path.GetFileName(request.Http.Path.Value) ?? "";
         var best = sheets.MaxBy(sheet => (
             columns.HasRequired(sheet.Columns),
             ColumnName.Normalise(sheet.Name) == ColumnName.Normalise(kind),
@@ -43,7 +43,7 @@ internal sealed class PlanFile
         foreach (var sheet in _sheets)
         {
             columns.Validate(sheet.Headings);
-            AddLines(sheet, currency);
+            AddLines(sheet, new(request.Dates, request.DecimalSign, request.Ids), request.Shop.BaseCurrency);
         }
     }
 
@@ -53,33 +53,25 @@ internal sealed class PlanFile
     /// <param name="cancellation">Cancels the operation.</param>
     /// <exception cref="BadHttpRequestException">The body is not a valid file with these columns.</exception>
     public static async Task<PlanFile> ReadAsync(
-        HttpRequest request, string[] required, string[] optional, CancellationToken cancellation)
+        SheetRequest request, string[] required, string[] optional, CancellationToken cancellation)
     {
-        using var bytes = new MemoryStream();
-        await request.Body.CopyToAsync(bytes, cancellation);
-        var charset = MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
-            ? type.Charset.Value?.Trim('"').ToLowerInvariant()
-            : null;
-        var columns = new PlanColumns(required, optional);
+        using var body = new MemoryStream();
+        await request.Http.Body.CopyToAsync(body, cancellation);
+        var (bytes, columns) = (body.ToArray(), new PlanColumns(required, optional));
         try
         {
-            // Many clients declare UTF-8 for any text.
-            var file = new PlanFile(
-                PlanSheet.Open(bytes.ToArray(), charset == "utf-8" ? null : charset, columns),
-                columns,
-                Path.GetFileName(request.Path.Value) ?? "",
-                request.HttpContext.RequestServices.GetRequiredService<Shop>().BaseCurrency);
+            var tables = Upload.Open(() => new MemoryStream(bytes), Upload.GetFormat(request.Http, request.Separator));
+            var file = new PlanFile([.. tables.Select(table => PlanSheet.Open(table, columns))], columns, request);
             return file._lines.Count > 0 ? file : throw new SetupException("There are no lines below the header.");
         }
         catch (SetupException unreadable)
         {
-            throw new BadHttpRequestException(unreadable.Message
-                .Replace("The file: the", "The", StringComparison.Ordinal)
-                .Replace("--encoding ", "charset=", StringComparison.Ordinal));
+            throw Upload.Refuse(unreadable);
         }
     }
 
     /// <summary>Parses the lines in order and rejects those that cannot be parsed.</summary>
+    /// <exception cref="BadHttpRequestException">The sender must choose a format. Save nothing before this.</exception>
     public IEnumerable<(PlanLine Line, T Value)> Read<T>(Func<PlanLine, T> read)
     {
         foreach (var line in _lines)
@@ -176,7 +168,7 @@ internal sealed class PlanFile
             _warnings);
     }
 
-    private void AddLines(PlanSheet sheet, string currency)
+    private void AddLines(PlanSheet sheet, ValueFormats formats, string currency)
     {
         var rows = sheet.Rows.Take(MaxLines + 1).ToList();
         if (_lines.Count + rows.Count > MaxLines)
@@ -185,7 +177,8 @@ internal sealed class PlanFile
         }
 
         // A promotion may be named "Total", but a row of totals has no other words and no days.
-        if (rows is [_, .., var last] && !last.Fields.Any(field => DateNumbers.TryRead(field, out _, out _))
+        if (rows is [_, .., var last]
+            && !last.Fields.Any(field => DateFormat.IsDate(field) && NumberText.Read(field, '.') is null)
             && Array.FindAll(last.Fields, field => field.Any(char.IsLetter)) is [var label]
             && CellValues.IsTotal(label))
         {
@@ -193,14 +186,15 @@ internal sealed class PlanFile
             Warn($"Line {last.Line} was skipped as a row of totals.");
         }
 
-        var formats = new PlanFormats();
+        foreach (var column in sheet.Columns.Where(one => one.Key is "productId" or "number"))
+        {
+            formats.UngroupIds(rows.Select(row => row.Fields), column.Value);
+        }
+
         foreach (var line in rows.Select(row => new PlanLine(sheet, row, formats, currency)))
         {
             _lines.Add(line);
-            foreach (var column in sheet.Columns.Keys)
-            {
-                formats.Observe(column, line.Cell(column));
-            }
+            line.ObserveFormats();
         }
 
         _ignored.AddRange(

@@ -1,16 +1,23 @@
 using System.Text.RegularExpressions;
 using Ecom.Import.Mappings;
 using Ecom.Import.Tables;
+using Ecom.Uploads;
 
 namespace Ecom.Forecasting.Sheets;
 
 /// <summary>One line of a file, read column by column.</summary>
 /// <exception cref="InvalidFieldException">Thrown by any method if the field cannot be parsed.</exception>
-internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, PlanFormats formats, string baseCurrency)
+internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, ValueFormats formats, string baseCurrency)
 {
     private const double MaxMoney = 1e15;
 
     private static readonly char[] _itemSeparators = [',', ';', '|'];
+
+    private static readonly string[] _textColumns =
+    [
+        "id", "productId", "products", "name", "supplier", "reason", "number", "supplierSku", "category", "address",
+        "competitor", "source",
+    ];
 
     /// <summary>Line of the file, from 1.</summary>
     public int Number => row.Line;
@@ -21,6 +28,19 @@ internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, PlanFormat
     public string? Error => row.Error ?? (sheet.IsText && FindStray() is { } stray
         ? $"'{stray}' has no column. Put values with a comma or semicolon in quotes."
         : null);
+
+    /// <summary>Lets the line's numbers and dates show the formats of its sheet.</summary>
+    public void ObserveFormats()
+    {
+        foreach (var column in sheet.Columns.Keys.Except(_textColumns))
+        {
+            var parts = column == "closedPeriods" ? Cell(column).Split(_itemSeparators) : [Cell(column)];
+            foreach (var value in parts.SelectMany(part => RangeSign().Split(part)))
+            {
+                formats.Observe(value.Trim());
+            }
+        }
+    }
 
     /// <summary>Returns whether the file has a column, even if it is empty.</summary>
     public bool Has(string column) => sheet.Columns.ContainsKey(column);
@@ -37,7 +57,7 @@ internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, PlanFormat
 
         // Exports put an apostrophe before text that looks like a formula.
         text = text is ['\'', '=' or '+' or '-' or '@', ..] ? text[1..] : text;
-        return column == "productId" && SpreadsheetId.Repair(ref text) is { } problem
+        return column is "productId" or "number" && SpreadsheetId.Repair(ref text) is { } problem
             ? throw new InvalidFieldException(column, $"{char.ToUpperInvariant(problem[0])}{problem[1..]}.")
             : text.IsEmpty ? null : text.ToString();
     }
@@ -59,13 +79,15 @@ internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, PlanFormat
         let ends = RangeSign().Split(item, 2)
         select (ends[0].Trim(), ends[^1].Trim());
 
-    /// <summary>Parses a part of a field as a day.</summary>
-    public DateOnly Day(string column, string part) => formats.ReadDay(column, part);
+    /// <summary>Parses a part of a field as the day that it names, whatever time and zone follow.</summary>
+    public DateOnly Day(string column, string part) => formats.ReadTime(part, TimeZoneInfo.Utc) is { } time
+        ? DateOnly.FromDateTime(time.DateTime)
+        : throw new InvalidFieldException(column, $"'{part}' is not a calendar date: write it like 2027-03-31.");
 
     public DateOnly RequiredDay(string column) => Day(column) ?? throw CreateMissingError(column);
 
     /// <returns>Null if the field is empty.</returns>
-    public DateOnly? Day(string column) => Value(column) is { } text ? formats.ReadDay(column, text) : null;
+    public DateOnly? Day(string column) => Value(column) is { } text ? Day(column, text) : null;
 
     /// <summary>
     /// Returns the id column, or else the name and first day, because the same name recurs every year.
@@ -93,7 +115,7 @@ internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, PlanFormat
         RequiredShare(column) + (RequiredText(column) is ['+' or '-' or '\u2212', .., '%'] ? 1 : 0);
 
     /// <summary>Parses a number that can exceed a thousand.</summary>
-    public double? Amount(string column) => Value(column) is { } text ? (double)formats.ReadNumber(column, text) : null;
+    public double? Amount(string column) => Value(column) is { } text ? (double)ReadNumber(column, text) : null;
 
     /// <summary>Parses a whole number. A column of days also accepts "12 days" and "6 weeks".</summary>
     public int? Integer(string column)
@@ -158,8 +180,11 @@ internal sealed partial class PlanLine(PlanSheet sheet, SheetRow row, PlanFormat
         return row.Fields.Skip(isShifted ? last : last + 1).FirstOrDefault(field => field.Length > 0);
     }
 
+    private decimal ReadNumber(string column, string text, bool isSmall = false) => formats.ReadNumber(text, isSmall)
+        ?? throw new InvalidFieldException(column, $"'{text}' is not a number.");
+
     private decimal ReadPlainNumber(string column, string text, bool isSmall) => NumberText.FindUnit(text).IsEmpty
-        ? formats.ReadNumber(column, text, isSmall)
+        ? ReadNumber(column, text, isSmall)
         : throw new InvalidFieldException(column, $"'{text}' is not a number without a currency or unit.");
 
     private bool HasHeading(string column, string word) =>

@@ -1,6 +1,17 @@
 using Ecom.Hosting.Http;
+using Ecom.Shops;
+using Microsoft.AspNetCore.Mvc;
 
 namespace Ecom.Forecasting.Sheets;
+
+/// <summary>A request whose body is a sheet, with what its sender says about the format.</summary>
+internal sealed record SheetRequest(
+    HttpRequest Http,
+    Shop Shop,
+    [FromQuery(Name = "separator")] string? Separator = null,
+    [FromQuery(Name = "dates")] string? Dates = null,
+    [FromQuery(Name = "decimal")] string? DecimalSign = null,
+    [FromQuery(Name = "ids")] string? Ids = null);
 
 /// <summary>Declares an endpoint that reads a spreadsheet.</summary>
 internal static class SheetEndpoint

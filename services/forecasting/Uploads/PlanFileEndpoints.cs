@@ -87,7 +87,7 @@ internal static class PlanFileEndpoints
     }
 
     private static async Task<Ok<FileResponse>> PutPromotions(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         PromotionStore promotions,
         BundleStore bundles,
         RunStore runs,
@@ -102,7 +102,7 @@ internal static class PlanFileEndpoints
     }
 
     private static async Task<Ok<FileResponse>> PutCorrections(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         CorrectionStore corrections,
         BundleStore bundles,
         SalesStore sales,
@@ -120,7 +120,7 @@ internal static class PlanFileEndpoints
     }
 
     private static async Task<Ok<FileResponse>> PutEvents(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         EventStore events,
         RunStore runs,
         ClaimsPrincipal user,
@@ -134,7 +134,7 @@ internal static class PlanFileEndpoints
     }
 
     private static async Task<Ok<FileResponse>> PutPrices(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         PriceStore prices,
         RunStore runs,
         Shop shop,
@@ -148,7 +148,7 @@ internal static class PlanFileEndpoints
     }
 
     private static async Task<Ok<FileResponse>> PutSupplies(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         SupplyStore supplies,
         SalesStore sales,
         SupplierStore suppliers,
@@ -166,7 +166,7 @@ internal static class PlanFileEndpoints
     }
 
     private static async Task<Ok<FileResponse>> PutRestocking(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         RestockingStore restocking,
         ReorderStore reorders,
         ClaimsPrincipal user,
@@ -180,7 +180,7 @@ internal static class PlanFileEndpoints
     }
 
     private static async Task<Ok<FileResponse>> PutSuppliers(
-        HttpRequest request,
+        [AsParameters] SheetRequest request,
         SupplierStore suppliers,
         RunStore runs,
         Shop shop,

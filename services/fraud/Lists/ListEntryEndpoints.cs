@@ -5,6 +5,7 @@ using Ecom.Hosting.OpenApi;
 using Ecom.Shops;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
+using Ecom.Uploads;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Fraud.Lists;
@@ -137,6 +138,9 @@ internal static class ListEntryEndpoints
     private static async Task<Results<Ok<ListImport>, ProblemHttpResult>> ImportListEntries(
         string name,
         string? reason,
+        string? separator,
+        string? dates,
+        string? ids,
         HttpContext context,
         ListStore lists,
         PersonalData personal,
@@ -153,7 +157,7 @@ internal static class ListEntryEndpoints
         await context.Request.Body.CopyToAsync(bytes, cancellation);
         var parser = new ListFileParser(
             entity, reason, personal, shop.TimeZone, clock.GetUtcNow(), shop.Description.Country);
-        var (entries, result) = parser.Parse(bytes.ToArray());
+        var (entries, result) = parser.Parse(bytes.ToArray(), Upload.GetFormat(context.Request, separator), dates, ids);
         return await lists.AddAsync(name, entries, ApiErrors.GetCallerName(context.User), cancellation) is null
             ? Full()
             : TypedResults.Ok(result);

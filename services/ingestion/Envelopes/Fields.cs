@@ -206,7 +206,7 @@ internal sealed class Fields(
         {
             case JsonValueKind.Number when value.TryGetDecimal(out var number):
                 return unsigned ? Math.Abs(number) : number;
-            case JsonValueKind.String when WrittenNumber.TryRead(Text(name), out var number):
+            case JsonValueKind.String when WrittenNumber.Read(Text(name)) is { } number:
                 return unsigned ? Math.Abs(number) : number;
             case JsonValueKind.Undefined:
                 return null;

@@ -78,7 +78,7 @@ internal sealed partial class HistoryWriter(
             [.. result.RejectedLines.Select(line => new RejectedLine { Path = line.Path, Reason = line.Reason })],
     };
 
-    private static IEnumerable<(SourceRow Row, string Reason)> GetRejectedRows(SentBatch batch) =>
+    public static IEnumerable<(SourceRow Row, string Reason)> GetRejectedRows(SentBatch batch) =>
         batch.Results.SelectMany(one => one.Verdict.Status == ItemResult.Rejected
             ? one.Event.Rows.Select(row =>
                 (row, string.Join(": ", new[] { one.Verdict.Reason, one.Verdict.Detail }.OfType<string>())))

@@ -4,6 +4,7 @@ using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
 using Ecom.Ingestion.Listing;
+using Ecom.Ingestion.Vocabulary;
 using Ecom.Shops;
 using Ecom.Storage.Jobs;
 
@@ -18,6 +19,8 @@ internal sealed partial class ImportJob(
     ImportPrivacyStore privacy,
     EarlierImportStore earlier,
     TakenNumbers numbers,
+    ExpectedRejections expected,
+    ProductIndex products,
     HistoryWriter writer,
     UndoStore undo,
     ListingStore listing,
@@ -63,7 +66,10 @@ internal sealed partial class ImportJob(
     private async Task<ImportOutcome?> TryProcessAsync(ImportRow import, CancellationToken cancellation)
     {
         var settings = new ShopSettings(shop.BaseCurrency, shop.TimeZone.Id);
-        using var reader = new HistoryReader(import.Options.ToReadOptions(settings));
+        using var reader = new HistoryReader(import.Options.ToReadOptions(settings) with
+        {
+            FindProduct = id => products.IsProduct(id) ? id : products.FindByAlias(id),
+        });
         try
         {
             return await ProcessAsync(import, reader, settings, cancellation);
@@ -103,17 +109,18 @@ internal sealed partial class ImportJob(
             && await numbers.AskAsync(history, cancellation) is { } store ? [store] : reader.OpenQuestions;
         if (questions.Count > 0)
         {
-            return CreatePreview(ImportStates.NeedsInput);
+            return CreatePreview(ImportStates.NeedsInput, CreateReport());
         }
 
         history.Catalogue.StoredIds =
             (await earlier.FindListedProductsAsync([.. history.Catalogue.OnlySoldIds], cancellation)).ToHashSet();
         if (import.State == ImportStates.Reading)
         {
+            var invalidProducts = expected.Announce(history, cancellation);
             await rejected.ClearAsync(import, cancellation);
             await rejected.SaveRowsAsync(import, history, cancellation);
             await privacy.IndexAsync(import, history.Tables, cancellation);
-            return CreatePreview(ImportStates.Ready);
+            return CreatePreview(ImportStates.Ready, CreateReport() with { RejectedProducts = invalidProducts });
         }
 
         var report = await writer.WriteAsync(import, history, CreateReport, cancellation);
@@ -126,11 +133,8 @@ internal sealed partial class ImportJob(
 
         return new ImportOutcome(ImportStates.Completed, Report: report);
 
-        ImportOutcome CreatePreview(string state)
-        {
-            var totals = CreateReport();
-            return new ImportOutcome(state, Previews.Create(reader, questions, history, totals, settings), totals);
-        }
+        ImportOutcome CreatePreview(string state, ImportReport totals) =>
+            new(state, Previews.Create(reader, questions, history, totals, settings), totals);
 
         ImportReport CreateReport() =>
             ImportReport.Create(string.Join(", ", import.Files.Select(file => file.Name)), history, settings.Currency);

@@ -3,6 +3,7 @@ using Ecom.Import.Tables;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Lookups;
 using Ecom.Shops.Tables;
+using Ecom.Uploads;
 
 namespace Ecom.Ingestion.Lookups;
 
@@ -41,8 +42,7 @@ internal sealed class CardRangeFile
                 : throw new InvalidDataException(
                     "Line 1 must name the columns: prefix (or start and end), and country, funding or scheme.");
         }
-        while (!_header.Intersect(_start).Any()
-            || !_header.Intersect([.. _country, .. _funding, .. _prepaid, .. _scheme]).Any());
+        while (!IsHeader(_header));
 
         foreach (var names in new[] { _start, _end, _country, _funding, _prepaid, _category, _scheme })
         {
@@ -56,14 +56,15 @@ internal sealed class CardRangeFile
     }
 
     /// <exception cref="InvalidDataException">A line is invalid, or there are no ranges or too many.</exception>
-    public static CompiledFile Compile(TextTable table)
+    public static CompiledFile Compile(TypedTable table)
     {
+        table.CheckSeparator(table.Head.FirstOrDefault(row => IsHeader([.. row.Select(Fold)])));
         using var rows = table.Open([]);
         var file = new CardRangeFile(rows);
         var ranges = new List<CardRange>();
         while (rows.Read())
         {
-            if (!rows.IsBlank && !rows[0].StartsWith("# ") && !_start.Contains(Fold(file.Get(_start) ?? "")))
+            if (!rows[0].StartsWith("# ") && !_start.Contains(Fold(file.Get(_start) ?? "")))
             {
                 ranges.Add(ranges.Count < MaxRows ? file.ParseRow() : throw file.Invalid(
                     $"a file can have {MaxRows:N0} ranges."));
@@ -74,6 +75,9 @@ internal sealed class CardRangeFile
             ? new CompiledFile(Flatten(ranges), ranges.Count, file.Describe())
             : throw new InvalidDataException("There are no rows below the header.");
     }
+
+    private static bool IsHeader(string[] names) =>
+        names.Intersect(_start).Any() && names.Intersect([.. _country, .. _funding, .. _prepaid, .. _scheme]).Any();
 
     // Where ranges overlap, the narrowest one applies.
     private static byte[] Flatten(List<CardRange> ranges)

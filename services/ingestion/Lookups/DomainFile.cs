@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Ecom.Import.Tables;
 using Ecom.Shops.Cleaning;
 using Ecom.Shops.Lookups;
+using Ecom.Uploads;
 
 namespace Ecom.Ingestion.Lookups;
 
@@ -12,7 +12,7 @@ internal static partial class DomainFile
     private const int MaxDomainLength = 253;
 
     /// <exception cref="InvalidDataException">A line is not a domain, or there are none or too many.</exception>
-    public static CompiledFile Compile(TextTable file)
+    public static CompiledFile Compile(TypedTable file)
     {
         var keys = new HashSet<ulong>();
         foreach (var (number, line) in ReadLines(file))
@@ -47,20 +47,20 @@ internal static partial class DomainFile
             ? domain
             : null;
 
-    private static IEnumerable<(int Number, string Text)> ReadLines(TextTable file) => file.Head
-        .TakeWhile(row => row.All(cell => Parse(Clean(cell)) is null))
-        .Select(row => Array.FindIndex(row, cell => IsHeader(Clean(cell))))
-        .FirstOrDefault(index => index >= 0, -1) is >= 0 and var column
-            ? ReadColumn(file, column).SkipWhile(line => !IsHeader(Clean(line.Text)))
-            : file.Lines;
-
-    private static IEnumerable<(int Number, string Text)> ReadColumn(TextTable file, int column)
+    private static IEnumerable<(int Number, string Text)> ReadLines(TypedTable file)
     {
-        using var rows = file.Open([]);
-        while (rows.Read())
+        var above = file.Head.TakeWhile(row => row.All(cell => Parse(Clean(cell)) is null)).ToArray();
+        var column = above.Select(row => Array.FindIndex(row, cell => IsHeader(Clean(cell))))
+            .FirstOrDefault(index => index >= 0, -1);
+        if (column < 0 && above.Any(row => Clean(row[0]).Length > 0))
         {
-            yield return (rows.Line, rows[column].ToString());
+            file.CheckSeparator(null);
         }
+
+        return column < 0
+            ? file.ReadRows().Select(row => (row.Line, string.Join(',', row.Fields)))
+            : file.ReadRows().Select(row => (row.Line, Text: row.Fields.ElementAtOrDefault(column) ?? ""))
+                .SkipWhile(line => !IsHeader(Clean(line.Text)));
     }
 
     private static string Clean(string line) =>

@@ -3,6 +3,7 @@ using Ecom.Hosting.Http;
 using Ecom.Import;
 using Ecom.Import.Tables;
 using Ecom.Shops.Lookups;
+using Ecom.Uploads;
 
 namespace Ecom.Ingestion.Lookups;
 
@@ -23,10 +24,12 @@ internal sealed class LookupCompiler : IDisposable
     /// <param name="name">One of <see cref="PaymentLookups.Names"/>.</param>
     /// <param name="body">The file.</param>
     /// <param name="length">Its declared length in bytes, if any.</param>
+    /// <param name="format">What the sender says about a text file.</param>
     /// <param name="cancellation">Stops reading.</param>
     /// <exception cref="InvalidDataException">The file cannot be used.</exception>
-    /// <exception cref="BadHttpRequestException">The file is too large.</exception>
-    public async Task<CompiledFile> CompileAsync(string name, Stream body, long? length, CancellationToken cancellation)
+    /// <exception cref="BadHttpRequestException">The file is too large, or its format must be chosen.</exception>
+    public async Task<CompiledFile> CompileAsync(
+        string name, Stream body, long? length, TextFormat format, CancellationToken cancellation)
     {
         CheckSize(name, length);
         var folder = Directory.CreateTempSubdirectory("ecom-lookup-");
@@ -40,8 +43,8 @@ internal sealed class LookupCompiler : IDisposable
                 {
                     PaymentLookups.IpCountries => IpDatabase.CompileCountries(path, cancellation),
                     PaymentLookups.IpProxies => IpDatabase.CompileProxies(path, cancellation),
-                    PaymentLookups.CardRanges => CardRangeFile.Compile(OpenText(path)),
-                    _ => DomainFile.Compile(OpenText(path)),
+                    PaymentLookups.CardRanges => CardRangeFile.Compile(Upload.OpenText(Open(path).Open, format)),
+                    _ => DomainFile.Compile(Upload.OpenText(Open(path).Open, format)),
                 };
             }
             finally
@@ -103,15 +106,6 @@ internal sealed class LookupCompiler : IDisposable
         }
 
         return path;
-    }
-
-    private static TextTable OpenText(string path)
-    {
-        var source = Open(path);
-        var encoding = TextEncoding.Detect(source, "windows-1252");
-        return encoding.Encoding.GetString(source.ReadStart(SampleBytes)).Any(character => character < '\t')
-            ? throw new InvalidDataException("The file is not text. Save it as CSV in UTF-8.")
-            : new TextTable(source, encoding) { Name = source.Name };
     }
 
     private static ByteSource Open(string path) => new("The upload", () => File.OpenRead(path));

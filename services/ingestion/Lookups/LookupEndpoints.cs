@@ -5,6 +5,7 @@ using Ecom.Shops.Cleaning;
 using Ecom.Shops.Lookups;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
+using Ecom.Uploads;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -47,6 +48,7 @@ internal static class LookupEndpoints
 
     private static async Task<Results<Ok<LookupFile>, ValidationProblem, ProblemHttpResult>> PutLookupFile(
         string name,
+        string? separator,
         HttpContext context,
         LookupCompiler compiler,
         LookupStore store,
@@ -68,7 +70,8 @@ internal static class LookupEndpoints
             var request = context.Request;
             var file = request.ContentType?.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase) == true
                 ? throw new InvalidDataException("Send the file itself as the body, as curl --upload-file does.")
-                : await compiler.CompileAsync(name, request.Body, request.ContentLength, cancellation);
+                : await compiler.CompileAsync(
+                    name, request.Body, request.ContentLength, Upload.GetFormat(request, separator), cancellation);
             var saved = await store.SaveAsync(name, file, ApiErrors.GetCallerName(context.User), cancellation);
             await publisher.ReloadAsync(cancellation);
             return TypedResults.Ok(saved);

@@ -13,7 +13,7 @@ public sealed partial class BadRequestHandler(IProblemDetailsService problems) :
         HttpContext httpContext, Exception exception, CancellationToken cancellationToken) =>
         exception is BadHttpRequestException unreadable && await TryWriteAsync(problems, httpContext, unreadable);
 
-    /// <summary>Writes the response that rejects an unreadable request.</summary>
+    /// <summary>Writes the response that rejects an unreadable request, with its data as further fields.</summary>
     public static ValueTask<bool> TryWriteAsync(
         IProblemDetailsService problems, HttpContext httpContext, BadHttpRequestException unreadable)
     {
@@ -28,6 +28,8 @@ public sealed partial class BadRequestHandler(IProblemDetailsService problems) :
                     ? "The request took too long"
                     : "The request cannot be read",
                 Detail = Describe(unreadable),
+                Extensions = unreadable.Data.Keys.OfType<string>()
+                    .ToDictionary(name => name, name => unreadable.Data[name]),
             },
         });
     }

@@ -13,6 +13,10 @@ internal sealed class ParameterTransformer : IOpenApiOperationTransformer
         ["limit"] = "The maximum number of items to return.",
         ["cursor"] = "The cursor from the previous page. Omit it for the first page.",
         ["format"] = "The format of the response, named after one of its media types, such as `csv`.",
+        ["separator"] = "What separates the file's columns: `comma`, `semicolon`, `tab` or `bar`.",
+        ["dates"] = "How the file writes dates: `day-first`, `month-first`, a language such as `de`, or a pattern.",
+        ["decimal"] = "The file's decimal sign: `point` or `comma`.",
+        ["ids"] = "Whether the file's ids such as 4,711 are `numbers`, or stay `as-written`.",
     };
 
     public Task TransformAsync(

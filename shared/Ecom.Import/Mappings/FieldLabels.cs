@@ -21,6 +21,12 @@ public static class FieldLabels
         ?? char.ToUpperInvariant(target[0]) + string.Concat(target.Skip(1).Select(letter =>
             letter == '.' ? ": " : char.IsUpper(letter) ? $" {char.ToLowerInvariant(letter)}" : $"{letter}"));
 
+    /// <summary>Returns whether any table of a kind reads a field.</summary>
+    public static bool Applies(string target, RecordKind kind) =>
+        target.Contains('.') || GetFields(kind).Contains(target)
+        || OptionalFields.All.Contains(target) || target == Targets.CustomerKey
+        || MappingFile.Presets.Any(preset => preset.Holds == kind && preset.Fields.ContainsKey(target));
+
     /// <summary>Returns the main fields of a kind of table, the most important first.</summary>
     public static IReadOnlyList<string> GetFields(RecordKind kind) => (kind switch
     {

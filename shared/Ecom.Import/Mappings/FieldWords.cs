@@ -3,12 +3,17 @@ namespace Ecom.Import.Mappings;
 /// <summary>Translates the values of one field, such as status names, into their meanings.</summary>
 public sealed class FieldWords
 {
+    private const int MaxTranslated = 10_000;
+
     private static readonly Dictionary<string, string> _none = [];
     private static readonly char[] _numbering = [.. "[(0123456789)]. -:"];
 
     private readonly Dictionary<string, string> _words;
+    private readonly Dictionary<string, string> _translated = new(StringComparer.Ordinal);
 
     private FieldWords(Dictionary<string, string> words) => _words = words;
+
+    public static FieldWords Empty => new([]);
 
     /// <summary>Creates the translations of a field; null if its values are used unchanged.</summary>
     // Common status words apply where the mapping does not define them.
@@ -34,8 +39,13 @@ public sealed class FieldWords
     /// <summary>Returns the meaning of a word, or the word itself if the mapping does not define it.</summary>
     public string? Translate(string word)
     {
-        var meaning = _words.GetValueOrDefault(Normalise(word))
-            ?? _words.GetValueOrDefault(Normalise(TrimNumber(word))) ?? _words.GetValueOrDefault("*") ?? word;
+        if (!_translated.TryGetValue(word, out var meaning))
+        {
+            meaning = _words.GetValueOrDefault(Normalise(word))
+                ?? _words.GetValueOrDefault(Normalise(TrimNumber(word))) ?? _words.GetValueOrDefault("*") ?? word;
+            _ = _translated.Count < MaxTranslated && _translated.TryAdd(word, meaning);
+        }
+
         return meaning.Length == 0 ? null : meaning;
     }
 
@@ -43,6 +53,6 @@ public sealed class FieldWords
     public static string TrimNumber(string word) => word.TrimStart(_numbering);
 
     // "Partially refunded" and "partially_refunded" must match, but 1 and -1 must not.
-    private static string Normalise(string word) =>
+    public static string Normalise(string word) =>
         word.Any(char.IsLetter) ? ColumnName.Normalise(word) : CellValues.AsCode(word);
 }

@@ -132,7 +132,7 @@ public sealed class MappedField
         }
 
         // A column may also hold the currency of the amount beside it.
-        var isSum = (IsMoney || Target is OptionalFields.Tax or "includedLineTax")
+        var isSum = (IsMoney || (IsOptional && Targets.IsAmount(Target)))
             && parts.TrueForAll(part => part.Any(char.IsDigit));
         return string.Join(isSum ? Columns.Join : " ", parts);
     }

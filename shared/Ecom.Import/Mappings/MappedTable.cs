@@ -47,7 +47,7 @@ public sealed class MappedTable
             _header = [.. _header.Union(mapping.Fields.Values.SelectMany(columns => columns.Names))];
         }
 
-        var isForm = mapping.Packed?.Line is not null;
+        var isForm = mapping.Packed is { Line: not null } or { CountsProducts: true };
         foreach (var (index, name) in (isForm ? _header : _header.Concat(_added)).Index())
         {
             columns.TryAdd(ColumnName.Normalise(name), index);
@@ -85,16 +85,24 @@ public sealed class MappedTable
     /// <summary>The unmapped columns. Empty for known exports, whose extra columns are expected.</summary>
     public IReadOnlyList<string> NotRead { get; }
 
-    /// <summary>The detected number and date formats, complete once all rows have been read.</summary>
-    public FormatDetector Formats { get; } = new();
+    /// <summary>What the numbers say about their format, once all rows have been read.</summary>
+    public NumberReadings Numbers { get; } = new();
 
-    /// <summary>The format of dates of birth, which can differ from that of the times in the table.</summary>
-    internal FormatDetector BirthFormats { get; } = new();
+    public DateReadings Times { get; } = new();
+
+    /// <summary>Dates of birth can have another format than the times in the table.</summary>
+    internal DateReadings Birthdays { get; } = new();
+
+    /// <summary>Whether any time names no zone.</summary>
+    public bool HasLocalTimes { get; private set; }
+
+    /// <summary>Sees every row that is read.</summary>
+    internal Action<TableReader>? Observer { get; init; }
 
     public ExportFacts Export { get; } = new();
 
-    /// <summary>Columns of ids that were read without their thousands separators.</summary>
-    public IReadOnlyList<GroupedIds> Ungrouped { get; set; } = [];
+    /// <summary>The fields whose ids are read without their thousands separators.</summary>
+    public IReadOnlyList<string> Ungrouped { get; set; } = [];
 
     /// <summary>Rows that were read, without blank ones.</summary>
     public int Rows { get; private set; }
@@ -106,7 +114,7 @@ public sealed class MappedTable
     public SortedDictionary<string, int> Ignored { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Sentences for the summary about what was inferred from the table.</summary>
-    public IReadOnlyList<string> Notes { get; init; } = [];
+    public IReadOnlyList<string> Notes { get; set; } = [];
 
     /// <summary>Whether questions are open, so that the table is only read for a preview.</summary>
     public bool IsProvisional { get; set; }
@@ -140,8 +148,8 @@ public sealed class MappedTable
     /// <summary>The decimal separator, resolved once all rows have been read.</summary>
     public char DecimalSeparator { get; set; } = '.';
 
-    /// <summary>The order of day and month, resolved once all rows have been read.</summary>
-    public DateOrder Dates { get; set; }
+    /// <summary>The format of the dates, resolved once all rows have been read.</summary>
+    public DateFormat Dates { get; set; } = DateFormat.DayFirst;
 
     /// <summary>The time zone of times without one.</summary>
     public TimeZoneInfo Zone { get; set; } = TimeZoneInfo.Utc;
@@ -201,7 +209,13 @@ public sealed class MappedTable
             }
 
             isAfterBlank = _isTotal = false;
-            if (ReadRow(rows, reject) is { } record)
+            var record = ReadRow(rows, reject);
+            if (!_isTotal)
+            {
+                Observer?.Invoke(rows);
+            }
+
+            if (record is not null)
             {
                 Export.Observe(record);
                 yield return record;
@@ -257,8 +271,8 @@ public sealed class MappedTable
         for (var at = 0; at < values.Length; at++)
         {
             var field = _fields[at];
-            var value = field.Unescape(field.Read(rows));
-            if (value.IsEmpty || CellValues.IsNullValue(value))
+            var value = Read(field, rows);
+            if (value.IsEmpty)
             {
                 values[at] = field.Always;
                 continue;
@@ -279,12 +293,13 @@ public sealed class MappedTable
 
             if (field.IsNumber)
             {
-                Formats.ObserveNumber(value.IndexOf(Columns.Join) is > 0 and var end ? value[..end] : value);
+                Numbers.Observe(value.IndexOf(Columns.Join) is > 0 and var end ? value[..end] : value);
                 unit ??= field.IsMoney ? FindUnit(value) : null;
             }
             else if (field.IsTime || field.Target == "birthday")
             {
-                (field.IsTime ? Formats : BirthFormats).ObserveTime(value);
+                (field.IsTime ? Times : Birthdays).Observe(value);
+                HasLocalTimes = HasLocalTimes || (field.IsTime && !DateFormat.HasZone(value));
             }
             else if (field.IsId && SpreadsheetId.Repair(ref value) is { } error)
             {
@@ -315,11 +330,18 @@ public sealed class MappedTable
 
         string? ReadField(MappedField field)
         {
-            var value = field.Unescape(field.Read(rows));
+            var value = Read(field, rows);
             _ = field.IsId && !value.IsEmpty ? SpreadsheetId.Repair(ref value) : null;
-            return value.IsEmpty || CellValues.IsNullValue(value) ? field.Always : value.ToString();
+            return value.IsEmpty ? field.Always : value.ToString();
         }
     }
+
+    private ReadOnlySpan<char> Read(MappedField field, TableReader rows) => field.Unescape(field.Read(rows)) switch
+    {
+        var value when CellValues.IsNullValue(value) => [],
+        var id when field.IsId && Ungrouped.Contains(field.Target) => SpreadsheetId.Ungroup(id.ToString()),
+        var value => value,
+    };
 
     private static string? FindUnit(ReadOnlySpan<char> amount)
     {
@@ -376,7 +398,7 @@ public sealed class MappedTable
     private void ClearOtherTransaction(string?[] values, bool isRefund)
     {
         string[] unused = !isRefund ? ["refunded", "refundTime"]
-            : GetValue("refunded", values).Raw is null ? ["lineShipping", "lineTax"]
+            : GetValue("refunded", values).Raw is null ? ["lineShipping", "lineTax", "lineShippingTax"]
             : ["lineShipping", "lineTax", Targets.Product];
         foreach (var target in unused.Where(Has))
         {

@@ -52,14 +52,20 @@ public sealed record Mapping
     /// <summary>The preset from which this mapping inherits; null for none.</summary>
     public string? Like { get; init; }
 
-    /// <summary>Whether this is a generic mapping. Mappings of known exports are tried first.</summary>
+    /// <summary>Whether the mapping rests on common names of columns, rather than on knowing the layout.</summary>
     public bool IsCommon { get; init; }
+
+    /// <summary>The questions that the mapping leaves to the owner: "amountPer", "discount" and "tax".</summary>
+    public IReadOnlyList<string>? Ask { get; init; }
+
+    /// <summary>The columns that change no figure. If it is set, other unread ones raise a question.</summary>
+    public IReadOnlyList<string>? Ignore { get; init; }
 
     /// <summary>Why a table of the kind "other" cannot be imported, and what to import instead.</summary>
     public string? Advice { get; init; }
 
-    /// <summary>The date order to use if the entire column is ambiguous; null to prompt the user.</summary>
-    public DateOrder? Dates { get; init; }
+    /// <summary>The name of the <see cref="DateFormat"/>; null if the values or the owner must tell.</summary>
+    public string? Dates { get; init; }
 
     /// <summary>The decimal separator to use if all numbers are ambiguous; null to prompt the user.</summary>
     public char? DecimalSeparator { get; init; }
@@ -121,6 +127,9 @@ public sealed record PackedLines
     /// The format of one line, such as "{quantity} x {product} ({price})"; null to use the value as it is.
     /// </summary>
     public string? Line { get; init; }
+
+    /// <summary>Whether each of the columns is named after a product, and holds its quantity.</summary>
+    public bool CountsProducts { get; init; }
 
     /// <summary>Whether the quantity column counts the units of the whole row, which its lines then share.</summary>
     public bool SharesQuantity { get; init; }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Ecom.Import.Tables;
 using F23.StringSimilarity;
 
 namespace Ecom.Import.Mappings;
@@ -41,6 +42,13 @@ public static class MappingCheck
         {
             throw new SetupException($"{path}, {mapping.Name}: a scale must be above 0 and at most {MaxScale}, and "
                 + "decimalSeparator must be a point or a comma.");
+        }
+
+        _ = mapping.Dates is { } dates ? DateFormat.Parse(dates) : null;
+        if (mapping.Ask?.Except(["amountPer", "discount", "tax"]).FirstOrDefault() is { } question)
+        {
+            throw new SetupException(
+                $"{path}, {mapping.Name}: ask takes amountPer, discount and tax, not '{question}'.");
         }
 
         if (mapping.TimeZone is { } zone && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))

@@ -114,6 +114,7 @@ public static class MappingFile
         return mapping with
         {
             Like = null,
+            Ask = mapping.Ask ?? (stated.Any(Targets.IsTax) ? null : other?.Ask),
             Fields = fields,
             Words = other is null ? mapping.Words
                 : mapping.Words.Concat(other.Words).DistinctBy(one => one.Key).ToDictionary(),

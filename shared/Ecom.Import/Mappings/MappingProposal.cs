@@ -20,7 +20,7 @@ public sealed record MappingProposal(
             Columns.FirstOrDefault(column => column.Fields.Contains(target))?.Name,
             Questions.GetId(Table, GetQuestionId(target)))
         {
-            Choices = Choices?[target].ToArray(),
+            Choices = GetChoices?.Invoke(target),
         }),
     ];
 
@@ -28,7 +28,7 @@ public sealed record MappingProposal(
     public IReadOnlyList<StepField> Step { get; init; } = [];
 
     /// <summary>The columns that each field can be read from.</summary>
-    internal ILookup<string, string>? Choices { get; init; }
+    internal Func<string, string[]>? GetChoices { get; init; }
 
     /// <summary>Returns the id of the question which column holds a field.</summary>
     public static string GetQuestionId(string target) => $"column.{target}";
@@ -52,9 +52,6 @@ public sealed record StepField(string Label, string AnswerId, string Value, IRea
 
     /// <summary>The display texts of the choices that are not columns.</summary>
     public IReadOnlyDictionary<string, string> Labels { get; init; } = new Dictionary<string, string>();
-
-    /// <summary>The id of an answer that is given together with this one, because each explains the other.</summary>
-    public string? Partner { get; init; }
 
     /// <summary>Returns the display text of a choice, which has example values if it is a column.</summary>
     public string Describe(string choice, IEnumerable<ProposedColumn> columns) => Labels.GetValueOrDefault(choice)

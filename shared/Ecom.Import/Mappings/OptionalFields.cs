@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Ecom.Import.Events;
 using Ecom.Import.Orders;
-using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
@@ -89,7 +88,7 @@ public static class OptionalFields
         // A file with only integer prices does not reveal its decimal separator.
         var point = row.Table.DecimalSeparator;
         if ((RecordValues.TryReadSum(text, point, out var number)
-                || NumberText.TryRead(text, point == '.' ? ',' : '.', out number))
+                || RecordValues.TryReadSum(text, point == '.' ? ',' : '.', out number))
             && number is >= 0 and <= int.MaxValue)
         {
             return number * row.Table.Mapping.Scale.GetValueOrDefault(target, 1);

@@ -27,60 +27,89 @@ public sealed record FormatPrompt(string Text, string Option, IReadOnlyList<stri
 }
 
 /// <summary>Answers questions from the options, and collects the unanswered ones.</summary>
-/// <param name="answers">Answers by id. An id without a file name applies to all files.</param>
-public sealed class Questions(IReadOnlyDictionary<string, string> answers)
+public sealed class Questions
 {
-    private const int MaxShownChoices = 12;
+    private const string Withdraw = "withdraw";
+    private const int MaxShownChoices = 24;
 
+    // A name that is typed as it is shown may have its accents composed in another way.
+    private static readonly StringComparer _alike = StringComparer.InvariantCultureIgnoreCase;
+
+    private readonly Dictionary<string, string> _answers;
+    private readonly HashSet<string> _used = new(_alike);
     private readonly List<FormatPrompt> _open = [];
+
+    /// <param name="answers">Answers by id. An id without a file name applies to all files.</param>
+    public Questions(IReadOnlyDictionary<string, string> answers) =>
+        _answers = answers.Where(one => one.Value != Withdraw).DistinctBy(one => one.Key, _alike).ToDictionary(_alike);
 
     /// <summary>The questions that have no valid answer.</summary>
     public IReadOnlyList<FormatPrompt> Open => _open;
+
+    public static bool AreAlike(string? one, string? other) => _alike.Equals(one, other);
 
     /// <summary>Returns the id of a question about one table.</summary>
     public static string GetId(string table, string id) => $"{table}:{id}";
 
     /// <summary>Returns an answer that was already given; null if there is none.</summary>
     public string? Find(string table, string id) =>
-        answers.GetValueOrDefault(GetId(table, id)) ?? answers.GetValueOrDefault(id);
+        _answers.GetValueOrDefault(GetId(table, id)) ?? _answers.GetValueOrDefault(id);
+
+    /// <summary>Returns an answer that takes effect; null if there is none.</summary>
+    public string? Take(string table, string id)
+    {
+        _used.UnionWith([GetId(table, id), id]);
+        return Find(table, id);
+    }
 
     /// <summary>Returns what follows a prefix in the ids of the answers about a table.</summary>
     public string[] FindIds(string table, string prefix) =>
     [
-        .. from start in (string[])[GetId(table, prefix), prefix]
-           from id in answers.Keys
-           where id.StartsWith(start, StringComparison.Ordinal) && id.IndexOf(':', start.Length) < 0
-           select id[start.Length..],
+        .. (from start in (string[])[GetId(table, prefix), prefix]
+            from id in _answers.Keys
+            where id.StartsWith(start, StringComparison.Ordinal)
+            select id[start.Length..]).Distinct(_alike),
     ];
 
     /// <summary>Returns the answer to a question about a table; null if it stays open.</summary>
     public string? Ask(string table, FormatPrompt question)
     {
-        var given = Find(table, question.Id);
-        if (question.Choices.FirstOrDefault(one => one.Equals(given, StringComparison.OrdinalIgnoreCase)) is { } choice)
+        var given = Take(table, question.Id);
+        if (question.Choices.FirstOrDefault(one => AreAlike(one, given)) is { } choice)
         {
             return choice;
         }
 
-        var invalid = given is null ? "" : $"'{given}' is not one of the choices. ";
-        question = question with { Id = GetId(table, question.Id), Text = $"{table}: {invalid}{question.Text}" };
-        if (!_open.Exists(open => open.Id == question.Id))
-        {
-            _open.Add(question);
-        }
-
+        Add(table, question
+            with { Text = (given is null ? "" : $"'{given}' is not one of the choices. ") + question.Text });
         return null;
     }
 
-    /// <summary>Adds questions that are known to have no answer.</summary>
-    public void Add(IEnumerable<FormatPrompt> questions) => _open.AddRange(questions);
+    /// <summary>Opens a question about a table, whatever its answer is.</summary>
+    public void Add(string table, FormatPrompt question) =>
+        Add([question with { Id = GetId(table, question.Id), Text = $"{table}: {question.Text}" }]);
+
+    public void Add(IEnumerable<FormatPrompt> questions) =>
+        _open.AddRange([.. questions.ExceptBy(_open.Select(open => open.Id), question => question.Id)]);
+
+    /// <summary>Opens a question for each answer that has had no effect.</summary>
+    public void RefuseUnused() => Add(
+        from answer in _answers
+        where !_used.Contains(answer.Key)
+        select FormatPrompt.Create(
+            answer.Key,
+            $"The answer {answer.Key}={answer.Value} cannot take effect. The files have no such question, column "
+                + "or word, or another answer overrules it.",
+            (Withdraw, "Take the answer back")) with { Suggested = Withdraw });
 
     /// <exception cref="SetupException">Questions are unanswered. The message says how to answer them.</exception>
     public void RequireAnswers()
     {
         if (_open.Count > 0)
         {
-            throw new SetupException(string.Join('\n', _open.Select(Describe))) { Prompts = [.. _open] };
+            var shortcut = _open.Count(one => one.Id.Contains(":status.", StringComparison.Ordinal)) > 1
+                ? "\nAnswer the statuses that are no sales, and say --answer 'status.*=sale' for the others." : "";
+            throw new SetupException(string.Join('\n', _open.Select(Describe)) + shortcut) { Prompts = [.. _open] };
         }
     }
 

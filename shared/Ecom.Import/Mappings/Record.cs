@@ -41,27 +41,6 @@ public sealed class Record(MappedTable table, int line, RecordKind kind, string 
     /// <summary>Returns the raw value of a field.</summary>
     public string? Raw(string target) => table.GetValue(target, values).Raw;
 
-    /// <summary>
-    /// Returns a copy without thousands separators in the ids of <see cref="MappedTable.Ungrouped"/>.
-    /// </summary>
-    public Record Ungrouped()
-    {
-        var (plain, plainKey) = (values.ToArray(), key);
-        foreach (var (place, target) in table.Fields.Index())
-        {
-            if (table.Ungrouped.Any(ids => ids.Target == target))
-            {
-                // Later rows of an order may omit its id.
-                var isKey = kind == RecordKind.Orders ? target == Targets.Order : values[place] == key;
-                var prefix = kind == RecordKind.Orders && key.Length > 0 ? table.OrderPrefix : "";
-                plainKey = isKey ? prefix + GroupedIds.Digits(key[prefix.Length..]) : plainKey;
-                plain[place] = values[place] is { } id ? GroupedIds.Digits(id) : null;
-            }
-        }
-
-        return new Record(table, line, kind, plainKey, plain) { IsRejected = IsRejected };
-    }
-
     /// <summary>Compares records by their values.</summary>
     public static IEqualityComparer<Record> SameContent { get; } = EqualityComparer<Record>.Create(
         (one, other) => one!.Values.AsSpan().SequenceEqual(other!.Values),

@@ -6,8 +6,8 @@ namespace Ecom.Import.Mappings;
 /// <summary>Parses record values as numbers, times and flags, and reports invalid values as errors.</summary>
 public static class RecordValues
 {
-    // Larger numbers are ids in the wrong column, and their products would overflow.
-    private const decimal MaxNumber = 1e13m;
+    /// <summary>Larger numbers are ids in the wrong column, and their products would overflow.</summary>
+    public const decimal MaxNumber = 1e13m;
 
     private static readonly FrozenDictionary<string, bool> _flags = new (string Words, bool Flag)[]
     {
@@ -42,7 +42,7 @@ public static class RecordValues
         sum = 0;
         foreach (var part in text.Split(Columns.Join))
         {
-            if (!NumberText.TryRead(text[part], point, out var number) || Math.Abs(number) >= MaxNumber)
+            if (NumberText.Read(text[part], point) is not { } number || Math.Abs(number) >= MaxNumber)
             {
                 return false;
             }
@@ -61,9 +61,9 @@ public static class RecordValues
             return null;
         }
 
-        if (TimeText.TryRead(text, row.Table.Dates, row.Table.Zone, out var time))
+        if (row.Table.Dates.TryRead(text, row.Table.Zone, out var time))
         {
-            return time;
+            return time.ToUniversalTime();
         }
 
         errors.Add(row, $"{target} '{text}' is not a date", target);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace Ecom.Import.Mappings;
 
@@ -6,13 +7,23 @@ namespace Ecom.Import.Mappings;
 /// Repairs ids that a spreadsheet converted to numbers, such as "17850.0" and "5.36365E5". An id such as "4.00638E+12"
 /// cannot be recovered.
 /// </summary>
-public static class SpreadsheetId
+public static partial class SpreadsheetId
 {
     // Formula error values in English, German, French and Spanish spreadsheets.
     private static readonly HashSet<string> _errors = new(
         ("#DIV/0! #REF! #VALUE! #NAME? #NUM! #NULL! #SPILL! #ERROR! #BEZUG! #WERT! #ZAHL! #VALEUR! #NOM? #NOMBRE! "
             + "#¡DIV/0! #¡REF! #¡VALOR! #¿NOMBRE? #¡NUM!").Split(' '),
         StringComparer.Ordinal);
+
+    /// <summary>
+    /// Returns whether a whole column has thousands separators. 10.205 alone may be a product's code.
+    /// </summary>
+    public static bool AreGrouped(string[] ids) => ids.All(id => CellValues.IsAnonymous(id) || Grouped().IsMatch(id))
+        && ids.Select(id => Grouped().Match(id).Groups["separator"].Value).Except([""]).Count() == 1;
+
+    /// <summary>Removes the thousands separators from an id. Words such as "guest" are unchanged.</summary>
+    public static string Ungroup(string id) => Grouped().Match(id) is { Success: true } number
+        ? string.Concat(number.Groups["whole"].Value.Where(char.IsAsciiDigit)) : id;
 
     /// <returns>Null on success, or the reason why the id cannot be recovered.</returns>
     public static string? Repair(ref ReadOnlySpan<char> id)
@@ -58,4 +69,9 @@ public static class SpreadsheetId
 
         return null;
     }
+
+    // The format of a spreadsheet may add a fraction of zeros: 1,001.00.
+    [GeneratedRegex(@"\A(?<whole>0|[1-9][0-9]{0,2}"
+        + @"((?<separator>[,.' \u00a0\u202f\u2009\u2019])[0-9]{3}(\k<separator>[0-9]{3})*)?)([.,]00?)?\z")]
+    private static partial Regex Grouped();
 }

@@ -21,12 +21,13 @@ public static partial class TableHeader
     /// <summary>Returns the index of the first nearly full row if it consists of names, or else None.</summary>
     public static int Find(Table table)
     {
-        var filled = table.Head.Select(row => row.Where(cell => !CellValues.IsMissing(cell)).ToArray()).ToArray();
+        var filled = table.Head.Select(row => row.Where(cell => !CellValues.IsMissing(cell)).ToArray())
+            .Select(row => IsBanner(row) ? [] : row).ToArray();
         var widest = filled.Select(row => row.Length).DefaultIfEmpty().Max();
         var first = Array.FindIndex(filled, row => row.Length >= widest * MinFilledShare);
         return first < 0 ? None : Array.FindLastIndex(filled, first, row => row.Length * 2 > widest
             && row.Count(cell => !cell.Any(char.IsLetter) && cell.Any(char.IsDigit)) * NamesPerNumber < row.Length
-            && !row.Any(cell => CellValues.IsEmail(cell) || DateNumbers.TryRead(cell, out _, out _)));
+            && !row.Any(cell => CellValues.IsEmail(cell) || DateFormat.IsDate(cell)));
     }
 
     /// <summary>Returns the names in a header row, or numbered names for <see cref="None"/>.</summary>
@@ -44,6 +45,10 @@ public static partial class TableHeader
     /// <summary>Returns the currency of a title such as "All amounts in USD"; null if there is none.</summary>
     public static string? FindCurrency(Table table, int row) => table.Head.Take(row).SelectMany(cells => cells)
         .Select(cell => AmountsIn().Match(cell)).FirstOrDefault(match => match.Success)?.Groups[1].Value;
+
+    // A title that spans several columns may be repeated in each of them.
+    private static bool IsBanner(string[] row) =>
+        row.Zip(row.Skip(1)).Count(pair => pair.First == pair.Second && pair.First.Any(char.IsLetter)) * 2 > row.Length;
 
     private static IEnumerable<string> Normalise(IEnumerable<string> names) =>
         names.Except(["", LineColumn, ReasonColumn]).Select(ColumnName.Normalise);

@@ -104,7 +104,7 @@ public static class Targets
     {
         Quantity, Price, LinePrice, "lineDiscount", DiscountPercent, "lineShipping", "lineTax", "listPrice", "cost",
         Returned, "total", "subtotal", "shipping", "tax", Discount, "refunded", "stock", "amount", "rating", "position",
-        "giftCardAmount", "surcharge",
+        "giftCardAmount", "surcharge", "lineShippingDiscount", "lineShippingTax", "lineRefund",
     };
 
     private static readonly string[] _counts = [Quantity, Returned, DiscountPercent, "stock", "rating", "position"];
@@ -129,6 +129,14 @@ public static class Targets
 
     /// <summary>Returns whether the field is a unit price or a line total.</summary>
     public static bool IsPrice(string target) => target is Price or LinePrice;
+
+    public static bool IsTax(string target) =>
+        target is "tax" or "lineTax" or "lineShippingTax" or "includedTax" or "includedLineTax"
+            or "includedLineShippingTax";
+
+    /// <summary>Returns whether the field is a quantity or an amount, be it calculated with or only recorded.</summary>
+    public static bool IsAmount(string target) =>
+        IsNumber(target) || IsTax(target) || target is "includedShipping" or "fee" or "tip" or "lineSubtotal";
 
     public static bool IsTime(string target) => _times.Contains(target);
 

@@ -56,7 +56,8 @@ public sealed class UnpackedReader : CellReader
             return [];
         }
 
-        return packed.Line is { } line
+        return packed.CountsProducts ? ["{product}", "{quantity}"]
+            : packed.Line is { } line
             ? [.. Regex.Matches(line, @"\{(\w+)\}").Select(found => found.Value)]
             : packed.Between is not null ? []
             : [.. mapping.Fields.Values.SelectMany(columns => columns.Names)
@@ -83,7 +84,8 @@ public sealed class UnpackedReader : CellReader
             row[column] = _rows[column].ToString();
         }
 
-        foreach (var line in _packed.Between is { } between ? Split(row, between)
+        foreach (var line in _packed.CountsProducts ? ReadCounts(row)
+            : _packed.Between is { } between ? Split(row, between)
             : _isSpread ? Split(row, ColumnEnd) : ReadJson(row))
         {
             _waiting.Enqueue(line);
@@ -94,6 +96,11 @@ public sealed class UnpackedReader : CellReader
     }
 
     public override void Dispose() => _rows.Dispose();
+
+    private IEnumerable<string?[]> ReadCounts(string?[] row) =>
+        from column in _columns.Zip(_packed.In.Names)
+        where !CellValues.IsMissing(row[column.First]) && CellValues.AsCode(row[column.First]!) != "0"
+        select (string?[])[.. row[.._width], column.Second, row[column.First]];
 
     private IEnumerable<string?[]> ReadJson(string?[] row)
     {

@@ -7,13 +7,12 @@ namespace Ecom.Import.Orders;
 public static class Discounts
 {
     private const decimal FullPercent = 100;
-    private const decimal Cent = 0.01m;
 
     /// <summary>
     /// Returns the line total if it is below quantity × price, which means that it is already discounted.
     /// </summary>
     public static decimal? LowerTotal(Record row, decimal amount) =>
-        row.Number(Targets.LinePrice, new RowErrors()) is { } total && Math.Abs(total) < amount && total != 0
+        row.Number(Targets.LinePrice, new RowErrors()) is { } total && Math.Abs(total) < amount
             ? Math.Abs(total) : null;
 
     /// <summary>Returns the discount of a line in percent; 0 if it has none.</summary>
@@ -50,35 +49,24 @@ public static class Discounts
         }
 
         var discountRows = rows.Where(row => row[Targets.Discount] is not null
-            && ParsePercent(row, Targets.Discount) is null
-            && !lines.Any(line => line.Row == row && IsPercentage(line))).ToArray();
+            && ParsePercent(row, Targets.Discount) is null).ToArray();
         if (discountRows.Length == 0)
         {
             // If a coupon has no amount column, derive the discount from the total.
             return rows.First("coupon") is not null && paid > 0 && paid < goods ? goods - paid : null;
         }
 
-        if (lines.Count > 0 && (paid == goods || lines[0].IsReduced))
+        if (lines.Count > 0 && paid == goods)
         {
             // The line amounts are already discounted.
             return 0;
         }
 
-        // In a generic export, the column may hold a coupon name.
-        var unread = discountRows[0].Table.Mapping.IsCommon ? new RowErrors() : errors;
-        var discount = Math.Abs(discountRows.Amount(Targets.Discount, unread) ?? 0);
+        var discount = Math.Abs(discountRows.Amount(Targets.Discount, errors) ?? 0);
         return Math.Max(0, discount - lines.Sum(line => line.IncludedDiscount));
     }
 
-    // Accountants write 25 for 25 %. Detect this by comparing with the reduction in the line total.
-    private static bool IsPercentage(ShopLine line) =>
-        line.IncludedDiscount > 0
-        && line.Row.Number(Targets.Discount, new RowErrors()) is { } share and > 0 and <= FullPercent
-        && Math.Abs(((line.Amount + line.IncludedDiscount) * share / FullPercent) - line.IncludedDiscount) < Cent
-        && Math.Abs(share - line.IncludedDiscount) >= Cent;
-
     private static decimal? ParsePercent(Record row, string target) =>
-        row[target] is { } text && text.EndsWith('%')
-            && NumberText.TryRead(text.AsSpan(0, text.Length - 1).Trim(), row.Table.DecimalSeparator, out var share)
-                ? Math.Abs(share) : null;
+        row[target] is [.. var text, '%'] && NumberText.Read(text, row.Table.DecimalSeparator) is { } share
+            ? Math.Abs(share) : null;
 }

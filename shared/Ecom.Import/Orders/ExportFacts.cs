@@ -11,7 +11,7 @@ public sealed class ExportFacts
         [Targets.Time, Targets.CancelTime, Targets.Updated, "paidTime", "shippedTime", "refundTime"];
 
     // The order of day and month is only known after the last row, so there is a candidate for each.
-    private readonly (DateTimeOffset Time, string? Text)[] _latest = new (DateTimeOffset, string?)[2];
+    private readonly Dictionary<DateFormat, (DateTimeOffset Time, string Text)> _latest = [];
     private string[]? _mappedTimes;
     private string? _previous;
     private bool _hasCashOnDelivery;
@@ -47,8 +47,12 @@ public sealed class ExportFacts
         {
             if (row[field] is { } text && text != _previous)
             {
-                Observe(_previous = text, DateOrder.DayFirst, row.Table.Table);
-                Observe(text, DateOrder.MonthFirst, row.Table.Table);
+                Observe(_previous = text, row.Table.Dates, row.Table);
+                if (DateReadings.MayDiffer(text))
+                {
+                    Observe(text, row.Table.Dates == DateFormat.MonthFirst ? DateFormat.DayFirst
+                        : DateFormat.MonthFirst, row.Table);
+                }
             }
         }
     }
@@ -57,21 +61,24 @@ public sealed class ExportFacts
     public void Resolve(MappedTable table, Questions questions)
     {
         var name = table.Table.Name;
-        LatestTime = TimeText.TryRead(_latest[(int)table.Dates].Text, table.Dates, table.Zone, out var at) ? at : null;
-        CountsCashOnDelivery = _hasCashOnDelivery && FindAnswer("cashOnDelivery", "Do unshipped orders count?") != "no";
+        LatestTime = _latest.Values.Max(one => Read(one.Text, table.Dates, table));
+        CountsCashOnDelivery = FindAnswer("cashOnDelivery", "Do unshipped orders count?") != "no" && _hasCashOnDelivery;
         ReplacesOrders = FindAnswer("replaceOrders", "Do its orders replace those that were imported before?") == "yes";
 
         string? FindAnswer(string id, string text) => questions.Find(name, id) is null ? null
             : questions.Ask(name, FormatPrompt.Create(id, text, ("yes", "Yes"), ("no", "No")));
     }
 
-    // A time long after the file was written is a typing error.
-    private void Observe(string text, DateOrder order, Table table)
+    private void Observe(string text, DateFormat format, MappedTable table)
     {
-        if (TimeText.TryRead(text, order, TimeZoneInfo.Utc, out var time) && time > _latest[(int)order].Time
-            && time - table.ModifiedAt < TimeSpan.FromDays(1))
+        if (Read(text, format, table) is { } time && time > _latest.GetValueOrDefault(format).Time)
         {
-            _latest[(int)order] = (time, text);
+            _latest[format] = (time, text);
         }
     }
+
+    // A time long after the file was written is a typing error.
+    private static DateTimeOffset? Read(string text, DateFormat format, MappedTable table) =>
+        format.TryRead(text, table.Zone, out var time) && time - table.Table.ModifiedAt < TimeSpan.FromDays(1)
+            ? time.ToUniversalTime() : null;
 }

@@ -47,7 +47,8 @@ public sealed class OrderEvents(EventJson json)
         }
 
         // Ingestion already knows the lines of an order that came in another file.
-        if ((order.IsSold && order.RefundAmount is not null) || order is { RefersToOrder: true, Returned.Count: 0 })
+        if ((order.IsSold && order.RefundAmount is not null)
+            || order is { RefersToOrder: true, Returned.Count: 0, RefundedCharges: not 0 })
         {
             var (id, at) = ($"{order.Source}-refund-{order.Id}", order.RefundedAt ?? order.PlacedAt);
             yield return json.WriteVersion("Order Refunded", id, at, order.Actor, to =>
@@ -56,6 +57,7 @@ public sealed class OrderEvents(EventJson json)
                 to.WriteString("order_id", order.Id);
                 EventJson.Write(to, "currency", order.Currency);
                 EventJson.Write(to, "total", order.RefundAmount);
+                WriteRefundedShipping(to, order);
                 if (order.IsFullyRefunded && order.Sold.Count > 0)
                 {
                     WriteLines(to, order, order.Sold);
@@ -175,6 +177,7 @@ public sealed class OrderEvents(EventJson json)
             EventJson.Write(to, "order_id", isOwn ? null : order.Id);
             EventJson.Write(to, "currency", order.Currency);
             EventJson.Write(to, "country", order.Country);
+            WriteRefundedShipping(to, order);
             WriteLines(to, order, order.Returned);
         }, isOwn ? null : WriteCumulative) with
         {
@@ -182,6 +185,9 @@ public sealed class OrderEvents(EventJson json)
             Rows = GetSourceRows(order.Returned, rows),
         };
     }
+
+    private static void WriteRefundedShipping(Utf8JsonWriter to, ShopOrder order) => EventJson.Write(
+        to, "shipping", order.RefundedCharges is > 0 and var back ? Math.Min(back, order.Shipping ?? back) : null);
 
     private static void WriteOrder(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<Record> rows, decimal? includedTax)
     {

@@ -8,7 +8,8 @@ namespace Ecom.Import.Orders;
 
 /// <summary>Deduplicates and validates the rows of an order and creates its events.</summary>
 public sealed class OrderIntake(
-    People people, Catalogue catalogue, HistoryTotals figures, EventJson json, Action<PreparedEvent> add)
+    People people, Catalogue catalogue, HistoryTotals figures, EventJson json, DateTimeOffset latest,
+        Action<PreparedEvent> add)
 {
     private readonly OrderReader _reader = new(people, catalogue);
     private readonly OrderEvents _events = new(json);
@@ -144,6 +145,11 @@ public sealed class OrderIntake(
             }
         }
 
+        if (errors.Found.Count == 0 && order.PlacedAt + json.Shift > latest)
+        {
+            errors.Add(rows[0], $"time '{rows.First(Targets.Time)}' is in the future");
+        }
+
         // Stripe reports its payments itself, under other ids than the shop's.
         var payment = errors.Found.Count == 0 && rows.First(Targets.Payment) is not null && !state.AwaitsPayment
             && rows.First("paymentMethod")?.Contains("stripe", StringComparison.OrdinalIgnoreCase) != true
@@ -155,12 +161,10 @@ public sealed class OrderIntake(
             return;
         }
 
-        figures.Add(order, rows, lines);
-        figures.GiftCards += order.Sold
-            .Where(line => StatedFacts.IsGiftCard(line.Row) || catalogue.IsGiftCard(line.Product))
-            .Sum(line => line.Amount);
+        var giftCards = order.Sold
+            .Where(line => StatedFacts.IsGiftCard(line.Row) || catalogue.IsGiftCard(line.Product));
+        figures.Add(order, rows, lines, giftCards.Sum(line => line.Amount));
         figures.IdenticalLines += lines - rows.Where(OrderReader.IsLine).Distinct(Record.SameContent).Count();
-        figures.AssumedDiscounts += ReducedPrices.IsAssumed(rows, order) ? 1 : 0;
         catalogue.AddSale(order);
         people.Facts.Add(order.Actor.Customer, rows, order.PlacedAt);
         AddEvents(order, rows);

@@ -11,8 +11,16 @@ public sealed class OrderLineReader(Catalogue catalogue)
     public ShopLine[] Read(IReadOnlyList<Record> rows, OrderState state, RowErrors errors)
     {
         var sum = FindSummaryRow(rows);
+
+        // Beside named lines, a row without a product may be their sum.
+        var unnamed = rows.Count == 1 && rows[0].Table.Mapping.IsCommon ? OrderEvents.UnnamedGoods : null;
         var lines = rows.Where(row => OrderReader.IsLine(row) && row != sum && !state.IsIgnored(row))
-            .Select(row => ReadLine(row, errors)).OfType<ShopLine>().ToArray();
+            .Select(row => ReadLine(row, unnamed, errors)).OfType<ShopLine>().ToArray();
+        if (lines.Length > 0 && lines.All(line => line is { Quantity: < 0, Amount: 0 }))
+        {
+            errors.Add(lines[0].Row, "a quantity below zero without a price is a change of stock, no return");
+        }
+
         if (lines.Length > 0 && (lines.All(line => line is { Quantity: > 0, Amount: < 0 })
             || (lines.All(line => line is { Quantity: > 0, Amount: > 0 })
                 && rows.Number("total", new RowErrors()) < 0)))
@@ -21,7 +29,7 @@ public sealed class OrderLineReader(Catalogue catalogue)
             lines = [.. lines.Select(line => line with { Quantity = -line.Quantity, Amount = Math.Abs(line.Amount) })];
         }
 
-        return ReducedPrices.Resolve(rows, [.. lines.Where(line => !IsRepeatedVariant(line, lines))]);
+        return [.. lines.Where(line => !IsRepeatedVariant(line, lines))];
     }
 
     // Some programs put a summary row above the lines, with the buyer and the total quantity or price.
@@ -44,9 +52,10 @@ public sealed class OrderLineReader(Catalogue catalogue)
         line.Amount == 0 && line.Row[Targets.Type] is { } type && lines.Any(other => other.Amount != 0
             && other.Product == line.Product && other.Quantity == line.Quantity && other.Row[Targets.Type] != type);
 
-    private ShopLine? ReadLine(Record row, RowErrors errors)
+    private ShopLine? ReadLine(Record row, string? unnamed, RowErrors errors)
     {
-        var product = catalogue.IdsByVariant.GetValueOrDefault(row[Targets.VariantId] ?? "") ?? row[Targets.Product];
+        var product = catalogue.FindId(row[Targets.VariantId], row[Targets.Product], row[Targets.Name])
+            ?? row[Targets.Product] ?? unnamed;
         if (product is null)
         {
             errors.Add(row, "the line has no product", Targets.Product);
@@ -60,16 +69,16 @@ public sealed class OrderLineReader(Catalogue catalogue)
 
         var pieces = Math.Abs(quantity);
         var amount = row.Number(Targets.Price, errors) * pieces ?? row.Number(Targets.LinePrice, errors)
-            ?? (catalogue.Prices.TryGetValue(product, out var known) ? known * pieces : null);
+            ?? catalogue.FindPrice(product) * pieces;
         if (amount is null && (row.Table.Has(Targets.Price) || row.Table.Has(Targets.LinePrice)))
         {
             errors.Add(row, "the line has no price", row.Table.Has(Targets.Price) ? Targets.Price : Targets.LinePrice);
             return null;
         }
 
-        if (quantity < 0 && amount is 0 or null)
+        // The row of a refund of shipping or a fee names the goods too.
+        if (row[Targets.Event] == OrderState.Refund && amount == 0)
         {
-            errors.Add(row, "a quantity below zero without a price is a change of stock, no return");
             return null;
         }
 
@@ -101,6 +110,11 @@ public sealed class OrderLineReader(Catalogue catalogue)
 
         if (quantity == 0)
         {
+            if (row.Table.Mapping.IsCommon && row.Number(Targets.LinePrice, errors) > 0)
+            {
+                errors.Add(row, "the line has an amount, but its quantity is 0");
+            }
+
             return null;
         }
 

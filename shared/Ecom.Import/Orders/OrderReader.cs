@@ -23,7 +23,14 @@ public sealed class OrderReader(People people, Catalogue catalogue)
     public ShopOrder Read(IReadOnlyList<Record> rows, OrderState state, RowErrors errors)
     {
         var order = ReadOrder(rows, state, errors);
-        if (order is not { HasPrices: false, Goods: > 0 } || order.Sold.Any(line => line.Amount != 0))
+        if (order is { HasPrices: true, Total: null, Subtotal: null }
+            && order.Discount > order.Sold.Sum(line => line.Amount) + (order.Shipping ?? 0) && order.IsSold)
+        {
+            errors.Add(rows[0], "the discount is more than the order's goods; are rows of the order missing?",
+                Targets.Discount);
+        }
+
+        if (order.HasPrices || order.Goods + (order.Discount ?? 0) == 0 || order.Sold.Any(line => line.Amount != 0))
         {
             return order;
         }
@@ -58,18 +65,16 @@ public sealed class OrderReader(People people, Catalogue catalogue)
     private ShopOrder ReadOrder(IReadOnlyList<Record> rows, OrderState state, RowErrors errors)
     {
         var first = rows[0];
-        var hasLines = rows.Any(row => row.Table.Has(Targets.Product));
+        var hasLines = rows.Any(IsLine)
+            || rows.Any(row => row.Table.Has(Targets.Event) || row.Table.Has(Targets.Entries));
         var lines = hasLines ? _lines.Read(rows, state, errors) : CreditNote(rows, errors);
         var refunds = rows.Where(row => row[Targets.Event] == OrderState.Refund).ToArray();
         var paid = rows.Number("total", errors) - (rows.Amount("shipping", errors) ?? 0);
         bool IsSold(ShopLine line) => line.Quantity > 0 && !refunds.Contains(line.Row);
-        if (PricesAreLineTotals(rows, [.. lines.Where(IsSold)], paid))
-        {
-            lines = [.. lines.Select(line => line with { Amount = Math.Sign(line.Quantity) * line.Price })];
-        }
-
         var sold = lines.Where(IsSold).ToArray();
         var (returned, refunded) = ReadReturns(rows, lines, sold, refunds, state, errors);
+        var charges = first.Table.Has("lineRefund") && refunds is not []
+            ? Math.Max(0, -refunds.Sum(row => row.Number("lineRefund", errors) ?? 0)) : (decimal?)null;
         var beforeTax = paid - rows.Amount("tax", errors);
         var discount = Discounts.GetOrderDiscount(
             rows, sold, beforeTax == sold.Sum(line => line.Amount) ? beforeTax : paid, errors);
@@ -86,25 +91,31 @@ public sealed class OrderReader(People people, Catalogue catalogue)
             Returned = returned,
             ReturnedAt = returned.Length > 0 ? Earliest([.. returned.Select(line => line.Row)], errors) : null,
             HasLines = (hasLines && (sold is not [] || entries is [])) || returned.Length > 0,
-            HasPrices = rows.Any(row => row.Table.Has(Targets.Price) || row.Table.Has(Targets.LinePrice)),
+            HasPrices = hasLines && rows.Any(row => row.Table.Has(Targets.Price) || row.Table.Has(Targets.LinePrice)),
             RefersToOrder = refunds.Length > 0,
-            Refunded = listedRefunds.Length > 0 ? listedRefunds.Sum(one => one.IsFailed ? 0 : one.Amount) : refunded,
+            Refunded = listedRefunds.Length > 0 ? listedRefunds.Sum(one => one.IsFailed ? 0 : one.Amount)
+                : refunded ?? charges,
             Refunds = listedRefunds,
             Entries = entries,
+            RefundedCharges = charges,
             IsRefunded = state.Status == OrderState.Refund
-                || (refunds.Length > 0 && returned.Length == 0 && (refunded is null || sold.Length == 0)),
+                || (refunds.Length > 0 && returned.Length == 0 && charges is null
+                && (refunded is null || sold.Length == 0)),
             RefundedAt = rows.Time("refundTime", errors),
             Currency = rows.Currency(),
             Country = rows.First(Targets.Country),
             Coupon = rows.First("coupon"),
-            Total = rows.Number("total", errors),
-            Subtotal = rows.Number("subtotal", errors),
+            Total = ReadWhole(rows, "total", errors),
+            Subtotal = ReadWhole(rows, "subtotal", errors),
             // A line with a negative price is a voucher.
             Discount = sold.Any(line => line.Amount < 0)
                 ? (discount ?? 0) - sold.Sum(line => Math.Min(0, line.Amount))
                 : discount,
-            Shipping = rows.Amount("shipping", errors) ?? Sum(rows, state, "lineShipping", errors),
-            Tax = rows.Amount("tax", errors) ?? Sum(rows, state, "lineTax", errors),
+            Shipping = rows.Amount("shipping", errors) ?? Sum(rows, state, "lineShipping",
+            errors) - Math.Abs(Sum(rows, state, "lineShippingDiscount", errors) ?? 0),
+            Tax = rows.Amount("tax", errors)
+            ?? Sum(rows, state, "lineTax", errors) + (Sum(rows, state, "lineShippingTax", errors) ?? 0),
+            TaxesIncluded = rows.With("taxesIncluded")?.Flag("taxesIncluded") == true,
         };
     }
 
@@ -132,10 +143,19 @@ public sealed class OrderReader(People people, Catalogue catalogue)
         return (returned, refunded);
     }
 
-    // The price column holds line totals if it sums to the order total and no discount explains the difference.
-    private static bool PricesAreLineTotals(IReadOnlyList<Record> rows, ShopLine[] sold, decimal? paid) =>
-        paid > 0 && paid == sold.Sum(line => line.Price) && sold.Sum(line => line.Amount) - paid is > 0 and var gap
-        && Discounts.GetOrderDiscount(rows, sold, paid, new RowErrors()) != gap;
+    // Taking the first of different amounts would lose the others.
+    private static decimal? ReadWhole(IReadOnlyList<Record> rows, string target, RowErrors errors)
+    {
+        var amount = rows.Number(target, errors);
+        if (amount > 0 && rows[0].Table.Mapping.IsCommon && rows.FirstOrDefault(
+            row => row.Table == rows[0].Table && row.Number(target, errors) is > 0 and var own && own != amount)
+                is { } other)
+        {
+            errors.Add(other, $"the {target} differs between the rows of the order", target);
+        }
+
+        return amount;
+    }
 
     // A credit note without lines provides only the amount.
     private static ShopLine[] CreditNote(IReadOnlyList<Record> rows, RowErrors errors) =>

@@ -27,7 +27,7 @@ public sealed partial class OrderState
     private static readonly HashSet<string> _cancelled = new(
         ("cancel canceled cancelled wc-cancelled void voided storniert storno abgebrochen annulliert annulé annulée "
             + "cancelado cancelada anulado anulada annullato annullata geannuleerd anulowane anulowano trash "
-            + "makulerad キャンセル 已取消")
+            + "makulerad キャンセル 已取消 đãhủy")
             .Split(' ').Select(ColumnName.Normalise));
 
     private readonly bool _isByLine;

@@ -56,13 +56,13 @@ public sealed record OrderSums
             Goods = lines + onLines,
             Discounts = onGoods + onLines,
             Shipping = shipping,
-            Tax = order.Tax ?? 0,
+            Tax = order.AddedTax,
             Total = order.Paid + (StatedFacts.ReadDeductedGiftCards(rows) ?? 0),
         };
 
         // Exports differ in whether prices include tax, and in whether the discount includes that on shipping.
         var readings =
-            from added in (decimal[])[0, tax]
+            from added in rows.With("taxesIncluded") is null ? [0, tax] : (decimal[])[order.AddedTax]
             from waived in (decimal[])[0, Math.Min(shipping, discount - onGoods)]
             from charged in (decimal[])[0, fees]
             select sums with { Tax = added, IncludedTax = tax - added, Shipping = shipping - waived, Fees = charged };

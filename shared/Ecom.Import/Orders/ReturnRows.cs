@@ -57,8 +57,9 @@ public static class ReturnRows
 
         return !table.Has(Targets.Price) && !table.Has(Targets.LinePrice)
             ? table.Has(Targets.Product) || soldAt.Value is not null
-            : (GetOrderAmount(row) < 0 || GetNumber(row, Targets.Quantity) is not < 0)
-                && GetTime(row) - soldAt.Value > _checkout;
+            : GetNumber(row, Targets.Quantity) == 0
+                || ((GetOrderAmount(row) < 0 || GetNumber(row, Targets.Quantity) is not < 0)
+                    && GetTime(row) - soldAt.Value > _checkout);
     }
 
     private static DateTimeOffset? GetTime(Record row) => row.Time(Targets.Time, new RowErrors());

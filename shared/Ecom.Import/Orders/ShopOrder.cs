@@ -71,17 +71,28 @@ public sealed record ShopOrder
 
     public decimal? Tax { get; init; }
 
+    /// <summary>Whether the file states that the prices include the tax.</summary>
+    public bool TaxesIncluded { get; init; }
+
+    /// <summary>The tax that came on top of the prices.</summary>
+    public decimal AddedTax => TaxesIncluded ? 0 : Tax ?? 0;
+
+    /// <summary>
+    /// What rows of refunds paid back besides goods, such as shipping; null if the file does not say.
+    /// </summary>
+    public decimal? RefundedCharges { get; init; }
+
     /// <summary>The value of the goods after discounts, without shipping.</summary>
     public decimal Goods => Subtotal
         ?? (HasPrices || Sold.Any(line => line.Amount > 0)
             ? Math.Max(0, Sold.Sum(line => line.Amount) - Math.Abs(Discount ?? 0))
-            : Math.Max(0, (Total ?? 0) - (Shipping ?? 0) - (Tax ?? 0)));
+            : Math.Max(0, (Total ?? 0) - (Shipping ?? 0) - AddedTax));
 
     /// <summary>Whether anything was bought.</summary>
     public bool IsSold => Sold.Count > 0 || (!HasLines && (Goods > 0 || Entries.Count > 0));
 
     /// <summary>The amount paid: the total, or else the sum of goods, shipping and tax.</summary>
-    public decimal Paid => Total ?? (Goods + (Shipping ?? 0) + (Tax ?? 0));
+    public decimal Paid => Total ?? (Goods + (Shipping ?? 0) + AddedTax);
 
     /// <summary>Whether all sold lines were free before their discounts.</summary>
     public bool IsFree => Sold.Count > 0 && Sold.All(line => line is { Amount: 0, ColumnDiscount: 0 });
@@ -121,9 +132,6 @@ public sealed record ShopLine
 
     /// <summary>The amount that discount columns subtracted from the price in the file.</summary>
     public decimal ColumnDiscount { get; init; }
-
-    /// <summary>Whether the price in the file already includes all discounts.</summary>
-    public bool IsReduced { get; init; }
 
     /// <summary>Whether the amount is only a share of the order's, and so no price of the product.</summary>
     public bool IsShare { get; init; }

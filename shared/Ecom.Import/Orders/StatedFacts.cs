@@ -105,8 +105,8 @@ internal static class StatedFacts
     // A line below its list price states a discount of 0, which tells the two reductions apart.
     public static decimal? GetDiscount(ShopLine line)
     {
-        var before = line.IsReduced ? line.ListPrice * line.Quantity : Read([line.Row], "lineSubtotal");
-        var discount = before - line.Amount ?? Math.Max(line.IncludedDiscount, line.ColumnDiscount);
+        var discount = Read([line.Row], "lineSubtotal") - line.Amount
+            ?? Math.Max(line.IncludedDiscount, line.ColumnDiscount);
         return discount > 0 ? decimal.Round(discount, 4) : line.ListPrice > line.Price ? 0 : null;
     }
 

@@ -8,12 +8,10 @@ namespace Ecom.Import.Products;
 public sealed class Catalogue
 {
     private readonly Dictionary<string, CatalogueItem> _items = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, decimal> _prices = new(StringComparer.Ordinal);
     private readonly List<(Dictionary<string, object?> Fields, string Variants)> _parents = [];
+    private readonly Dictionary<string, string> _idsByAlias = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Code, string Name), string?> _idsByName = [];
     private bool _hasUnnamedGoods;
-
-    /// <summary>The prices from product files, used for orders without prices.</summary>
-    public IReadOnlyDictionary<string, decimal> Prices => _prices;
 
     /// <summary>The number of products in product files and of their purchasable variants.</summary>
     public (int Products, int Variants) InFiles { get; private set; }
@@ -24,7 +22,10 @@ public sealed class Catalogue
     /// <summary>The product ids by the shop's internal ids of the variants.</summary>
     public Dictionary<string, string> IdsByVariant { get; init; } = [];
 
-    /// <summary>The ids that one file gives to several products or variants.</summary>
+    /// <summary>Finds a stored product by its id or an alias. Null leaves shared SKUs to a connector.</summary>
+    public Func<string, string?>? FindStored { get; init; }
+
+    /// <summary>The SKUs that one file gives to several products or variants.</summary>
     public SortedSet<string> SharedIds { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The fields of the products in product files.</summary>
@@ -38,6 +39,10 @@ public sealed class Catalogue
     public IEnumerable<(string Name, decimal Units)> BestSellers => _items.Where(item => item.Value.Sales > 0)
         .OrderByDescending(item => item.Value.Units).ThenBy(item => item.Key, StringComparer.Ordinal)
         .Select(item => (item.Value.Name ?? item.Key, item.Value.Units));
+
+    /// <summary>Returns the price that a product file of this import states.</summary>
+    public decimal? FindPrice(string id) =>
+        _items.GetValueOrDefault(id)?.Stated?.GetValueOrDefault("price") as decimal?;
 
     /// <summary>Returns whether a product file of this import marks a product as a gift card.</summary>
     public bool IsGiftCard(string id) =>
@@ -57,10 +62,11 @@ public sealed class Catalogue
     public void AddFromFile(IReadOnlyList<Record> rows, RowErrors errors)
     {
         var product = new FileProduct(rows);
-        var (added, names) = (0, new Dictionary<string, string?>());
+        var added = 0;
         foreach (var row in product.Variants)
         {
-            var id = IdsByVariant.GetValueOrDefault(row[Targets.VariantId] ?? "") ?? product.GetId(row);
+            var (code, name) = (product.GetId(row), product.GetName(row));
+            var id = FindId(row[Targets.VariantId], code, name) ?? code;
             if (id.Length == 0)
             {
                 errors.Add(row, "the product has no code", Targets.Product);
@@ -79,19 +85,11 @@ public sealed class Catalogue
                 continue;
             }
 
+            var origin = new ProductOrigin(row, code, name);
+            id = id == code && FindStored is not null ? KeepApart(origin, stated) : id;
             var item = GetOrAdd(id);
             added += item.Stated is null ? 1 : 0;
-            var name = names[id] = names.GetValueOrDefault(id) ?? row[Targets.Name];
-            if (!item.AddFromFile(stated, row) || (row[Targets.Name] ?? name) != name)
-            {
-                SharedIds.Add(id);
-            }
-
-            if (item.Stated!.GetValueOrDefault("price") is decimal price)
-            {
-                _prices[id] = price;
-            }
-
+            item.AddFromFile(stated, origin);
             if (row[Targets.VariantId] is { } variant)
             {
                 IdsByVariant[variant] = id;
@@ -103,6 +101,28 @@ public sealed class Catalogue
         {
             InFiles = (InFiles.Products + 1, InFiles.Variants + added);
         }
+    }
+
+    /// <summary>Returns the product of a variant's id, or of a shared SKU and a name; null if there is none.</summary>
+    public string? FindId(string? variant, string? code, string? name)
+    {
+        if (variant is not null && IdsByVariant.TryGetValue(variant, out var known))
+        {
+            return known;
+        }
+
+        if (FindStored is null || code is null || name is null)
+        {
+            return null;
+        }
+
+        if (!_idsByName.TryGetValue((code, name), out var id))
+        {
+            var alias = ProductOrigin.GetAlias(code, name);
+            _idsByName[(code, name)] = id = _idsByAlias.GetValueOrDefault(alias) ?? FindStored(alias);
+        }
+
+        return id;
     }
 
     /// <summary>Turns the parents that list their variants into groups. Call this after the last file.</summary>
@@ -125,14 +145,10 @@ public sealed class Catalogue
     /// <summary>Adds the product information in an order.</summary>
     public void AddSale(ShopOrder order)
     {
-        if (!order.HasLines || order.Sold is [{ Product: OrderEvents.UnnamedGoods }, ..])
-        {
-            _hasUnnamedGoods = true;
-            return;
-        }
+        _hasUnnamedGoods |= order is { HasLines: false, IsSold: true }
+            || order.Sold.Any(line => line.Product == OrderEvents.UnnamedGoods);
 
-        // In a shop with prices, the name of a free line is a warehouse note.
-        foreach (var line in order.Sold.Where(line => line.Amount > 0 || !line.Row.Table.Has(Targets.Price)))
+        foreach (var line in order.Sold.Where(line => line.Product != OrderEvents.UnnamedGoods))
         {
             GetOrAdd(line.Product).AddSale(order, line);
         }
@@ -158,6 +174,14 @@ public sealed class Catalogue
                 ["active"] = false,
                 ["backfill"] = true,
             });
+        }
+
+        // A product that had one of these SKUs would count the stock of a variant again.
+        foreach (var code in SharedIds.Where(code => _items.GetValueOrDefault(code)?.Stated is null
+            && FindStored?.Invoke(code) == code))
+        {
+            yield return JsonSerializer.SerializeToUtf8Bytes(
+                new { product_id = code, active = false, stock = 0, merge = true, backfill = true });
         }
 
         var categories = NameCategories.Create(_items.Values.Select(item => item.Name));
@@ -190,6 +214,44 @@ public sealed class Catalogue
                     item.Value.Price,
                     item.Value.Sales)),
         ];
+    }
+
+    // Of the products that share a SKU, one that alone is for sale keeps it. Otherwise none does, because an order
+    // line that matches no name would count for that one.
+    private string KeepApart(ProductOrigin origin, Dictionary<string, object?> stated)
+    {
+        var code = origin.Code;
+        var holder = _items.GetValueOrDefault(code);
+        if (holder?.Origins.Any(origin.IsOtherThan) != true && !(holder is null && SharedIds.Contains(code)))
+        {
+            return code;
+        }
+
+        SharedIds.Add(code);
+        var isForSale = stated.GetValueOrDefault("active") is not false;
+        if (holder is not null)
+        {
+            var held = SetId(holder.Origins.First(origin.IsOtherThan), holder.Stated!, isApart: isForSale);
+            _items.Remove(code);
+            _items[held] = holder;
+        }
+
+        return SetId(origin, stated, isApart: !isForSale || holder?.Stated!.GetValueOrDefault("active") is not false);
+    }
+
+    private string SetId(ProductOrigin origin, Dictionary<string, object?> stated, bool isApart)
+    {
+        var alias = ProductOrigin.GetAlias(origin.Code, origin.Name ?? "");
+        var id = !isApart ? origin.Code : origin.GetOwnId() is var own && !_items.ContainsKey(own) ? own
+            : $"{alias}-{origin.Row.Line}";
+        (stated["product_id"], stated["aliases"], _idsByAlias[alias]) = (id, (string[])[alias], id);
+        _idsByName.Remove((origin.Code, origin.Name ?? ""));
+        if (origin.Row[Targets.VariantId] is { } variant)
+        {
+            IdsByVariant[variant] = id;
+        }
+
+        return id;
     }
 
     private CatalogueItem GetOrAdd(string id)

@@ -7,13 +7,14 @@ namespace Ecom.Import.Products;
 /// <summary>The information on one product from product files and orders.</summary>
 public sealed class CatalogueItem
 {
-    private (MappedTable Table, string Key, string? Variant)[] _origins = [];
-
     // The order lines that need shipping, less those that do not.
     private int _shippedLines;
 
     /// <summary>The fields from product files; null if no file lists the product.</summary>
     public Dictionary<string, object?>? Stated { get; private set; }
+
+    /// <summary>The first row that lists it in each product file.</summary>
+    internal ProductOrigin[] Origins { get; private set; } = [];
 
     /// <summary>The number of times each name occurs in orders.</summary>
     public Dictionary<string, int> Names { get; } = new(StringComparer.Ordinal);
@@ -43,22 +44,9 @@ public sealed class CatalogueItem
         .Select(name => name.Key).FirstOrDefault();
 
     /// <summary>Merges the fields from a product file. Other fields from earlier files are kept.</summary>
-    /// <returns>False if another product of the same file has the id. The first that is for sale keeps it.</returns>
-    public bool AddFromFile(Dictionary<string, object?> given, Record row)
+    internal void AddFromFile(Dictionary<string, object?> given, ProductOrigin origin)
     {
-        var origin = (row.Table, row.Key, row["variant"]);
-        if (Array.Exists(_origins, earlier => earlier.Table == row.Table && earlier != origin))
-        {
-            if (Stated!.GetValueOrDefault("active") is false && row.Table.Has("active")
-                && given.GetValueOrDefault("active") is not false)
-            {
-                (Stated, _origins) = (given, [origin]);
-            }
-
-            return false;
-        }
-
-        _origins = [.. _origins.Union([origin])];
+        Origins = [.. Origins.UnionBy([origin], one => one.Row.Table)];
         Stated ??= given;
         foreach (var (member, value) in given.Where(one => one.Value is not null))
         {
@@ -71,8 +59,6 @@ public sealed class CatalogueItem
         {
             Stated.Remove("stock");
         }
-
-        return true;
     }
 
     /// <summary>Makes the product a variant, which inherits the descriptions that it lacks.</summary>
@@ -98,7 +84,10 @@ public sealed class CatalogueItem
         Sales++;
         Units += line.Quantity;
         _shippedLines += line.Row.Flag("requiresShipping") switch { true => 1, false => -1, null => 0 };
-        if (order.PlacedAt >= SoldAt && !line.IsShare)
+
+        // A gift says nothing about the price, and its name may be a note of the warehouse.
+        var isGift = line.Amount == 0 && line.Row.Table.Has(Targets.Price);
+        if (order.PlacedAt >= SoldAt && !isGift && !line.IsShare)
         {
             (SoldAt, Currency) = (order.PlacedAt, order.Currency);
             Price = decimal.Round(line.Price, 4);
@@ -108,7 +97,7 @@ public sealed class CatalogueItem
         Category ??= line.Row["category"];
         if (line.Row[Targets.Name] is { Length: > 2 } name)
         {
-            Names[name] = Names.GetValueOrDefault(name) + 1;
+            Names[name] = Names.GetValueOrDefault(name) + (isGift ? 0 : 1);
         }
     }
 

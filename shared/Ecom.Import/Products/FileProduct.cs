@@ -46,6 +46,8 @@ public sealed class FileProduct
         _ => row.Key,
     };
 
+    public string? GetName(Record row) => ProductDetails.GetName(row, _rows);
+
     /// <summary>Reads the fields of a variant. Missing columns and empty cells are omitted.</summary>
     public Dictionary<string, object?> Read(Record row, string id, RowErrors errors)
     {

@@ -1,4 +1,4 @@
-using Ecom.Import.Inference;
+using Ecom.Import.Proposals;
 using Ecom.Import.Reading;
 
 namespace Ecom.Import.Proofs;
@@ -14,18 +14,16 @@ internal static class DateSigns
 
     /// <summary>Returns the warning, or null if the dates are plausible.</summary>
     /// <remarks>The dates of a known export are doubted only if they are impossible or disagree.</remarks>
-    public static string? Describe(
-        HistoryTotals figures, SampledColumn? dates, bool isKnownExport, DateTimeOffset now) =>
-        Find(figures, dates, isKnownExport, now) is { } doubt
+    public static string? Describe(HistoryTotals figures, SampledColumn? dates, bool isKnownExport) =>
+        Find(figures, dates, isKnownExport) is { } doubt
             ? $"{FormattableString.Invariant(doubt)} Check the date column, the order of day and month, and whether a "
                 + "spreadsheet has changed the dates."
             : null;
 
-    private static FormattableString? Find(
-        HistoryTotals figures, SampledColumn? dates, bool isKnownExport, DateTimeOffset now)
+    private static FormattableString? Find(HistoryTotals figures, SampledColumn? dates, bool isKnownExport)
     {
         var months = figures.SalesByDay;
-        if (figures.Last > now.AddDays(2) || figures.First?.Year < FirstYear)
+        if (figures.First?.Year < FirstYear)
         {
             return $"The dates run from {figures.First:d MMMM yyyy} to {figures.Last:d MMMM yyyy}.";
         }

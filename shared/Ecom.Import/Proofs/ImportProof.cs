@@ -1,4 +1,4 @@
-using Ecom.Import.Inference;
+using Ecom.Import.Proposals;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
 using Ecom.Import.Reading;
@@ -31,7 +31,7 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
     };
 
     /// <returns>Null if the files have neither sales nor warnings.</returns>
-    internal static ImportProof? Create(History history, IReadOnlyList<MappingDraft> drafts, DateTimeOffset now)
+    internal static ImportProof? Create(History history, IReadOnlyList<MappingDraft> drafts)
     {
         AskForFailingFields(history, drafts);
         var figures = history.Figures;
@@ -51,15 +51,14 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
         // The columns of a known export are beyond doubt, so its differences are those of the orders.
         var isKnown = sales.All(one => one.IsKnownExport);
         var isContradicted = !addsUp && !isKnown;
-        var hasAmounts = sales.Any(one => AmountInference.GetAmount(one).Column is { Filled: not [] });
+        var hasAmounts = sales.Any(one => Amounts.GetAmount(one).Column is { Filled: not [] });
         Warn(first, "totals",
             empty * 5 > figures.Orders ? $"Orders without a quantity or goods: {empty}."
             : sums.Total == 0 && hasAmounts ? "All sales have the value 0."
             : isContradicted ? $"{sums.DifferingOrders} of {sums.CheckedOrders} orders don't add up to their stated "
                 + "total. Check what the amount is for, and the columns of discount, shipping and tax."
             : null);
-        var isUndated = first[Targets.Time] is null && first.IsAnswered(Targets.Time);
-        Warn(first, "period", isUndated ? null : DateSigns.Describe(figures, first[Targets.Time], isKnown, now));
+        Warn(first, "period", DateSigns.Describe(figures, first[Targets.Time], isKnown));
         Array.ForEach(sales, draft => Warn(draft, "orders", DescribeRoundedIds(draft)));
         Warn(first, "orders", figures.SpreadLines * 10 <= figures.SentLines || first[Targets.Event] is not null ? null
             : $"{figures.SpreadLines} rows share their order number with rows of another day. Check its column.");
@@ -73,9 +72,10 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
 
     private static void Warn(MappingDraft draft, string id, string? text)
     {
+        draft.TakeAnswer(id);
         if (text is not null)
         {
-            draft.Warn(id, text, (ColumnRoles.Keep, "Import it as it is"));
+            draft.Warn(id, text, ("keep", "Import it as it is"));
         }
     }
 
@@ -83,8 +83,14 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
     {
         foreach (var ((table, field), _) in history.Rejected.ByField.Where(one => one.Value * 2 > one.Key.Table.Rows))
         {
-            drafts.FirstOrDefault(draft => draft.Mapping == table.Mapping)?.WarnAboutColumn(
-                field, $"Most rows are rejected because of their {FieldLabels.Get(field).ToLowerInvariant()}.");
+            var label = FieldLabels.Get(field).ToLowerInvariant();
+            if (drafts.FirstOrDefault(one => one.Sample.Table == table.Table) is { } draft && !draft.IsSettled(field))
+            {
+                draft.Warn(
+                    MappingProposal.GetQuestionId(field),
+                    $"Most rows are rejected because of their {label}. Which column holds it?",
+                    MappingDraft.ToChoices(draft.GetChoices(field)));
+            }
         }
     }
 

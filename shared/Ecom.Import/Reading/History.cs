@@ -21,14 +21,14 @@ public sealed class History : IDisposable
 
     private ulong _content;
 
-    private History(IReadOnlyList<MappedTable> tables, RejectedRows rejected, EventJson json) =>
-        (Tables, Rejected, Json) = (tables, rejected, json);
+    private History(IReadOnlyList<MappedTable> tables, RejectedRows rejected, Catalogue catalogue, EventJson json) =>
+        (Tables, Rejected, Catalogue, Json) = (tables, rejected, catalogue, json);
 
     public IReadOnlyList<MappedTable> Tables { get; }
 
     public RejectedRows Rejected { get; }
 
-    public Catalogue Catalogue { get; } = new();
+    public Catalogue Catalogue { get; }
 
     public People People { get; } = new();
 
@@ -57,13 +57,15 @@ public sealed class History : IDisposable
     /// <param name="records">All records, sorted so that those of one order are adjacent.</param>
     /// <param name="tables">The source tables, with their number and date formats resolved.</param>
     /// <param name="rejected">Collects the rows that cannot be read.</param>
+    /// <param name="catalogue">Collects the products.</param>
     /// <param name="shift">Added to every time.</param>
     /// <param name="now">The time for records without one.</param>
     public static History Create(IEnumerable<Record> records, IReadOnlyList<MappedTable> tables, RejectedRows rejected,
-        TimeSpan shift, DateTimeOffset now)
+        Catalogue catalogue, TimeSpan shift, DateTimeOffset now)
     {
-        var history = new History(tables, rejected, new EventJson(shift));
-        var orders = new OrderIntake(history.People, history.Catalogue, history.Figures, history.Json, history.Add);
+        var history = new History(tables, rejected, catalogue, new EventJson(shift));
+        var orders = new OrderIntake(history.People, catalogue, history.Figures, history.Json, now.AddDays(1),
+            history.Add);
         var others = new OtherEvents(history.Json, history.People);
         foreach (var group in Groups(records))
         {

@@ -82,12 +82,6 @@ public static class HistoryDisplay
             {
                 yield return "  " + note;
             }
-
-            foreach (var ids in table.Ungrouped)
-            {
-                yield return $"  {ids.Target} ids are read without their thousands separator: {ids.Example} is "
-                    + GroupedIds.Digits(ids.Example!);
-            }
         }
 
         var figures = history.Figures;
@@ -123,6 +117,11 @@ public static class HistoryDisplay
             yield return $"  {Count(count, "line")}: {reason}";
         }
 
+        foreach (var (reason, count) in report.RejectedProducts)
+        {
+            yield return $"  {Count(count, "product")} will be rejected: {reason}";
+        }
+
         yield return $"  {Count(report.Rejected, "line")} cannot be read"
             + (report.KeptBack > 0 ? $", {report.KeptBack} of the same orders are kept back" : "");
     }
@@ -139,8 +138,8 @@ public static class HistoryDisplay
 
         if (history.Catalogue.SharedIds is { Count: > 0 } shared)
         {
-            yield return $"{Count(shared.Count, "id")} used by several products, of which only one is "
-                + $"kept: {Names([.. shared])}";
+            yield return $"{Count(shared.Count, "SKU")} shared by several products, each of which gets an id of its "
+                + $"own: {Names([.. shared])}";
         }
 
         if (history.Tables.Sum(table => table.Export.SharedContacts.Count) is > 0 and var contacts)
@@ -173,9 +172,9 @@ public static class HistoryDisplay
             yield return SalesLine(history, report, shop);
         }
 
-        if (history.Figures.GiftCards > 0)
+        if (report.GiftCards > 0)
         {
-            yield return $"gift cards of {Money(history.Figures.GiftCards)} are among these goods, but the "
+            yield return $"gift cards of {Money(report.GiftCards)} are among these goods, but the "
                 + "sales reports count them only when they are spent";
         }
 
@@ -202,12 +201,6 @@ public static class HistoryDisplay
             yield return $"{newer} replaces different rows of the same orders in {older}. If it is not a newer "
                 + "export, leave it out";
         }
-
-        if (report.AssumedDiscounts > 0)
-        {
-            yield return $"discounts of {Count(report.AssumedDiscounts, "order")} were taken off the prices. If those "
-                + "are reduced already, choose no column for the discount (the answer discount=included)";
-        }
     }
 
     private static string SalesLine(History history, ImportReport report, ShopSettings shop) => Joined(
@@ -219,10 +212,7 @@ public static class HistoryDisplay
 
     private static string TableLine(MappedTable table)
     {
-        var spelling = table.Formats;
-        var times = spelling.Times == 0 ? null
-            : spelling.Zoned == spelling.Times ? "times with zone"
-            : $"{(spelling.Zoned > 0 ? "some times" : "times")} without zone, taken as {table.Zone.Id}";
+        var times = table.HasLocalTimes ? $"times without zone, taken as {table.Zone.Id}" : null;
         var name = table.Mapping.Title ?? table.Mapping.Name;
         var isWithoutGoods = table.Mapping.Holds == RecordKind.Orders && !table.Has(Targets.Product);
         return $"{table.Table.Name}: " + Joined(name, Count(table.Rows, "line"), times, table.Table.Format,

@@ -1,7 +1,8 @@
-using Ecom.Import.Inference;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
+using Ecom.Import.Products;
 using Ecom.Import.Proofs;
+using Ecom.Import.Proposals;
 using Ecom.Import.Tables;
 
 namespace Ecom.Import.Reading;
@@ -15,21 +16,18 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
 
     private readonly RejectedRows _rejected = new();
     private readonly Questions _questions = new(options.Answers);
-    private readonly Dictionary<MappedTable, GroupedIds[]> _ids = [];
     private IReadOnlyList<MappedTable> _tables = [];
-    private IReadOnlyList<MappingDraft> _drafts = [];
+    private List<MappingDraft> _drafts = [];
     private DiskSort<Record>? _records;
-    private bool _isResolved;
-    private bool _isPreview;
 
     /// <summary>The recognised tables.</summary>
     public IReadOnlyList<MappedTable> Tables => _tables;
 
     /// <summary>How each table is read. It is also set when reading fails with open questions.</summary>
-    public IReadOnlyList<MappingProposal> Proposals { get; private set; } = [];
+    public IReadOnlyList<MappingProposal> Proposals => _drafts.ConvertAll(draft => draft.ToProposal());
 
     /// <summary>The mappings to save, including the answers so far.</summary>
-    public IReadOnlyList<Mapping> Mappings => [.. Proposals.DistinctBy(one => one.Mapping).Select(AddFormats)];
+    public IReadOnlyList<Mapping> Mappings => [.. _drafts.Select(draft => draft.Mapping).Distinct()];
 
     /// <summary>Whether the user has said which store the orders come from.</summary>
     public bool KnowsStore => _tables.Any(table => _questions.Find(table.Table.Name, Stores.AnswerId) is not null);
@@ -51,11 +49,9 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
         IReadOnlyList<ByteSource> files, IReadOnlyList<Mapping> userMappings, Action<int> progress,
         Func<TimeSpan> getShift, DateTimeOffset now)
     {
-        _isPreview = true;
         try
         {
             Read(files, userMappings, progress);
-            ResolveFormats();
             return Build(getShift(), now);
         }
         catch (SetupException)
@@ -65,47 +61,53 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
         }
     }
 
-    /// <summary>Reads all rows of some files, once.</summary>
-    /// <param name="paths">The files.</param>
-    /// <param name="userMappings">The user's mappings.</param>
-    /// <param name="progress">Receives the number of rows read.</param>
-    /// <exception cref="SetupException">A file cannot be read, or questions about it are unanswered.</exception>
-    public void Read(IReadOnlyList<string> paths, IReadOnlyList<Mapping> userMappings, Action<int> progress) =>
-        Read([.. paths.Select(ByteSource.FromFile)], userMappings, progress);
+    /// <summary>Returns the latest time in the records.</summary>
+    public DateTimeOffset? FindLast() =>
+        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new RowErrors()));
 
-    /// <summary>Reads all rows of some files that are given by their bytes.</summary>
-    /// <exception cref="SetupException">A file cannot be read, or questions about it are unanswered.</exception>
-    public void Read(IReadOnlyList<ByteSource> files, IReadOnlyList<Mapping> userMappings, Action<int> progress)
+    public void Dispose() => _records?.Dispose();
+
+    /// <exception cref="SetupException">Questions are open. The message says how to answer them.</exception>
+    public void RequireAnswers() => _questions.RequireAnswers();
+
+    /// <summary>Returns the tables of a file without reading their rows.</summary>
+    public IReadOnlyList<Table> Open(ByteSource file)
     {
-        var inference = new MappingInference([.. files.Select(Open)], userMappings, _questions);
-        (Proposals, _drafts) = (inference.Proposals, inference.Drafts);
-        StopForAnswers();
-        _tables = inference.CreateTables();
-        _records = NewSort();
+        try
+        {
+            return TableFile.Open(file, new(
+                _questions.Take(file.Name, TextEncoding.QuestionId), _questions.Take(file.Name, TextTable.QuestionId)));
+        }
+        catch (SetupException unknown) when (unknown.Prompts is [var question])
+        {
+            _questions.Add(file.Name, question);
+            RequireAnswers();
+            throw;
+        }
+    }
+
+    private void Read(IReadOnlyList<ByteSource> files, IReadOnlyList<Mapping> userMappings, Action<int> progress)
+    {
+        var drafts = new TableDrafts(userMappings, _questions);
+        _drafts = drafts.All;
+        var mapped = drafts.Map([.. files.Select(Open)]);
+        _tables = Array.ConvertAll(mapped, one => one.Table);
+        _records = new(Record.Compare, (to, record) => record.Write(to), from => Record.Read(from, _tables),
+            MaxRecordsInMemory)
+        {
+            GetSize = record => record.Size,
+        };
+        var formats = Array.ConvertAll(mapped, one => new TableFormats(one.Table, one.Draft, options, _questions));
+        TableFormats.ResolveIds(formats);
         foreach (var table in _tables)
         {
-            table.OrderPrefix = Stores.GetPrefix(_questions.Find(table.Table.Name, Stores.AnswerId));
-            table.IsProvisional = OpenQuestions.Count > 0;
-            var before = _records.Count;
-            var ids = _ids[table] = [.. table.Fields.Where(Targets.IsId).Select(target => new GroupedIds(target))];
             foreach (var record in table.Read((line, reason) => _rejected.Add(table.Number, line, reason)))
             {
                 _records.Add(record);
-                foreach (var column in record.IsRejected ? [] : ids)
-                {
-                    column.Observe(record.Raw(column.Target));
-                }
-
                 if (_records.Count % RowsPerReport == 0)
                 {
                     progress(_records.Count);
                 }
-            }
-
-            if (_records.Count == before && table.LeftOut.Keys.SequenceEqual([MappedTable.Nameless]))
-            {
-                throw new SetupException($"{table.Table.Name}: the event column is empty in all rows. Fill it in, "
-                    + "or name the event in a mapping (--map) under \"always\".");
             }
         }
 
@@ -114,6 +116,8 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
             throw new SetupException($"{_tables[0].Table.Name}: there are no rows below the header.");
         }
 
+        Array.ForEach(formats, format => format.Resolve());
+        _drafts.ForEach(draft => draft.AfterReading.ForEach(step => step()));
         if (_records.Count == 0 && _tables.FirstOrDefault(table => table.LeftOut.Count > 0) is { } unused)
         {
             throw new SetupException($"{unused.Table.Name}: no row has an event that is imported, only such as "
@@ -121,144 +125,24 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
         }
     }
 
-    /// <summary>Resolves the formats of numbers, dates and ids.</summary>
-    /// <exception cref="SetupException">A format is ambiguous. The message names the options.</exception>
-    public void ResolveFormats()
+    private History Build(TimeSpan shift, DateTimeOffset now)
     {
         foreach (var table in _tables)
         {
-            ResolveFormat(table);
-            table.Export.Resolve(table, _questions);
+            table.IsProvisional = OpenQuestions.Count > 0;
         }
 
-        StopForAnswers();
-        _isResolved = OpenQuestions.Count == 0;
-        var numbers = _tables.SelectMany(table => table.Ungrouped).Select(ids => ids.Target).ToHashSet();
-        if (numbers.Count > 0)
-        {
-            // The same ids in other files must still match, even in a column with mixed formats.
-            foreach (var table in _tables)
-            {
-                table.Ungrouped = Array.FindAll(
-                    _ids[table], ids => ids.Example is not null && numbers.Contains(ids.Target));
-            }
+        var history = History.Create(_records!.Sorted(), _tables, _rejected,
+            new Catalogue { FindStored = options.FindProduct }, shift, now);
+        history.Proof = ImportProof.Create(history, _drafts);
 
-            // Records are sorted by id, so they must be sorted again.
-            using var written = _records!;
-            _records = NewSort();
-            foreach (var record in written.Sorted())
-            {
-                _records.Add(record.Ungrouped());
-            }
-        }
-    }
-
-    /// <summary>Returns the latest time in the records.</summary>
-    public DateTimeOffset? FindLast() =>
-        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new RowErrors()));
-
-    /// <summary>Converts the records to events, and opens a question for each warning.</summary>
-    /// <param name="shift">Added to every time.</param>
-    /// <param name="now">The time for records without one.</param>
-    public History Build(TimeSpan shift, DateTimeOffset now)
-    {
-        var history = History.Create(_records!.Sorted(), _tables, _rejected, shift, now);
-        history.Proof = ImportProof.Create(history, _drafts, now);
-
-        // An answer to an open question may change the reading, and with it the warnings.
+        // An answer to an open question may change the reading, and with it the warnings and the use of other answers.
         if (OpenQuestions is [])
         {
             _questions.Add(history.Proof?.Warnings ?? []);
+            _questions.RefuseUnused();
         }
 
         return history;
     }
-
-    public void Dispose() => _records?.Dispose();
-
-    /// <exception cref="SetupException">Questions are open. The message says how to answer them.</exception>
-    public void RequireAnswers() => _questions.RequireAnswers();
-
-    private void StopForAnswers()
-    {
-        if (!_isPreview)
-        {
-            RequireAnswers();
-        }
-    }
-
-    // Saves the formats that the user was asked for.
-    private Mapping AddFormats(MappingProposal proposal)
-    {
-        var mapping = proposal.Mapping;
-        return !_isResolved || _tables.FirstOrDefault(one => one.Mapping == mapping) is not { } table ? mapping
-            : mapping with
-            {
-                Dates = table.Formats.AmbiguousDate is null ? mapping.Dates : table.Dates,
-                DecimalSeparator =
-                    table.Formats.AmbiguousNumber is null ? mapping.DecimalSeparator : table.DecimalSeparator,
-            };
-    }
-
-    /// <summary>Returns the tables of a file without reading their rows.</summary>
-    public Table[] Open(ByteSource file)
-    {
-        try
-        {
-            return [.. TableFile.Open(file, options.Encoding).Select(SpacedTable.Split)];
-        }
-        catch (SetupException unknown) when (unknown.Prompts is [var question])
-        {
-            var encoding = _questions.Ask(file.Name, question);
-            _questions.RequireAnswers();
-            return [.. TableFile.Open(file, encoding).Select(SpacedTable.Split)];
-        }
-    }
-
-    private DiskSort<Record> NewSort() =>
-        new(Record.Compare, (to, record) => record.Write(to), from => Record.Read(from, _tables), MaxRecordsInMemory)
-        {
-            GetSize = record => record.Size,
-        };
-
-    private GroupedIds[] FindUngrouped(MappedTable table)
-    {
-        var grouped = Array.FindAll(_ids[table], ids => ids.AreAllGrouped);
-        return grouped is [{ Example: { } example } first, ..]
-            && (options.IdsAreNumbers ?? Prompt(table, new FormatPrompt(
-                $"{first.Target} ids such as {example} have a thousands separator, as spreadsheets add it, "
-                    + $"and would not match {GroupedIds.Digits(example)} elsewhere. Are they numbers? "
-                    + "If they were imported as written before, keep them so, or everything counts twice.",
-                "--ids", ["numbers", "as-written"])) == "numbers") ? grouped : [];
-    }
-
-    private void ResolveFormat(MappedTable table)
-    {
-        table.Ungrouped = FindUngrouped(table);
-        table.RepeatedRows = options.RepeatedRows ?? table.Mapping.RepeatedRows;
-        table.Currency = options.Currency ?? FindCurrency(table);
-        table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : options.Zone;
-        var spelling = table.Formats;
-        table.DecimalSeparator = options.DecimalSeparator ?? spelling.DecimalSeparator ?? table.Mapping.DecimalSeparator
-            ?? (Prompt(table, new FormatPrompt(
-                (spelling.AmbiguousNumber is { } number ? $"{number} may be thousands or have a fraction."
-                    : "some numbers have a point before the fraction, others a comma.")
-                    + " Which is the decimal separator?",
-                "--decimal", ["comma", "point"])) == "comma" ? ',' : '.');
-        table.Dates = options.Dates ?? spelling.Dates ?? table.Mapping.Dates ?? (Prompt(table, new FormatPrompt(
-            (spelling.AmbiguousDate is { } date ? $"{date} may begin with the day or with the month."
-                : "some dates begin with the day, others with the month.") + " Which comes first?",
-            "--dates", ["day-first", "month-first"])) == "day-first" ? DateOrder.DayFirst : DateOrder.MonthFirst);
-    }
-
-    // "$" means USD unless the shop uses another dollar, and likewise "元" CNY. Crown and yen signs are ambiguous.
-    private string? FindCurrency(MappedTable table) =>
-        table.SharedSign is not { } sign || CurrencySign.Sharing(sign).Contains(options.ShopCurrency) ? null
-            : sign == "$" ? "USD"
-            : sign == "元" ? "CNY"
-            : Prompt(table, new FormatPrompt(
-                $"amounts are in {sign.ToLowerInvariant()}. Which currency is it?", "--currency",
-                CurrencySign.Sharing(sign)));
-
-    private string? Prompt(MappedTable table, FormatPrompt request) => _questions.Ask(table.Table.Name, request);
 }

@@ -31,9 +31,6 @@ public sealed class HistoryTotals
     /// <summary>Lines that were kept although they equal another line of their order.</summary>
     public int IdenticalLines { get; set; }
 
-    /// <summary>The number of orders whose discount was applied to prices that may already be discounted.</summary>
-    public int AssumedDiscounts { get; set; }
-
     /// <summary>Lines that are part of an event.</summary>
     public int SentLines { get; private set; }
 
@@ -52,9 +49,6 @@ public sealed class HistoryTotals
     public DateTimeOffset? First { get; private set; }
 
     public DateTimeOffset? Last { get; private set; }
-
-    /// <summary>The value of the gift cards among the goods.</summary>
-    public decimal GiftCards { get; set; }
 
     /// <summary>The earliest sale.</summary>
     public ShopOrder? Example { get; private set; }
@@ -88,7 +82,7 @@ public sealed class HistoryTotals
     /// <summary>Counts the lines of an order that cannot be read.</summary>
     public void AddUnread(int lines) => Lines += lines;
 
-    public void Add(ShopOrder order, IReadOnlyList<Record> rows, int lines)
+    public void Add(ShopOrder order, IReadOnlyList<Record> rows, int lines, decimal giftCards = 0)
     {
         Lines += lines;
         SentLines += order.Sold.Count + order.ReturnedLines;
@@ -110,11 +104,12 @@ public sealed class HistoryTotals
             Orders++;
             money.Sales++;
             money.Revenue += order.Goods;
+            money.GiftCards += giftCards;
             AddSums(money, order, rows);
             Example = Example is null || order.PlacedAt < Example.PlacedAt ? order : Example;
         }
 
-        var refunded = order.RefundAmount ?? order.Returned.Sum(line => line.Amount);
+        var refunded = order.RefundAmount ?? order.Returned.Sum(line => line.Amount) + (order.RefundedCharges ?? 0);
         if (refunded > 0)
         {
             money.Refunds++;
@@ -176,6 +171,9 @@ public sealed class HistoryTotals
 
         /// <summary>The value of the goods sold, in major units.</summary>
         public decimal Revenue { get; set; }
+
+        /// <summary>The value of the gift cards among those goods.</summary>
+        public decimal GiftCards { get; set; }
 
         /// <summary>The number of refunds.</summary>
         public int Refunds { get; set; }

@@ -5,7 +5,9 @@ using Ecom.Import.Tables;
 
 namespace Ecom.Import.Sending;
 
-/// <summary>How to read the files of an import. Anything that is omitted is detected or asked.</summary>
+/// <summary>
+/// How to read the files of an import. Anything that is omitted is asked if the values leave it open.
+/// </summary>
 /// <example>{"timeZone": "Europe/Berlin", "answers": {"orders.csv:dates": "day-first"}}</example>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record ImportOptions
@@ -18,7 +20,9 @@ public sealed record ImportOptions
     /// <summary>Your own mappings, which are used instead of the saved ones.</summary>
     public IReadOnlyList<JsonElement>? Mappings { get; init; }
 
-    /// <summary>The order of day and month: "day-first" or "month-first".</summary>
+    /// <summary>
+    /// The dates: "day-first", "month-first", a language such as "de", or a pattern such as "d.M.yy".
+    /// </summary>
     public string? Dates { get; init; }
 
     /// <summary>The decimal separator: "point" or "comma".</summary>
@@ -47,13 +51,9 @@ public sealed record ImportOptions
         ? throw new SetupException($"Dates can be shifted by at most {MaxShiftDays:N0} days.")
         : new()
         {
-            Answers = Answers ?? new Dictionary<string, string>(),
-            Dates = Choose("dates", Dates, ("day-first", DateOrder.DayFirst), ("month-first", DateOrder.MonthFirst)),
-            DecimalSeparator = Choose("decimalSeparator", DecimalSeparator, ("point", '.'), ("comma", ',')),
-            IdsAreNumbers = Choose("ids", Ids, ("numbers", true), ("as-written", false)),
-            RepeatedRows = Choose("repeatedRows", RepeatedRows,
-                ("keep", Import.Mappings.RepeatedRows.Keep), ("drop", Import.Mappings.RepeatedRows.Drop)),
-            Encoding = Encoding,
+            Answers = GetAnswers(),
+            RepeatedRows = Require("repeatedRows", RepeatedRows, "keep", "drop") is { } repeated
+                ? Enum.Parse<RepeatedRows>(repeated, ignoreCase: true) : null,
             ShopCurrency = shop.Currency,
             Zone = TimeZoneInfo.TryFindSystemTimeZoneById(TimeZone ?? shop.TimeZone, out var zone) ? zone
                 : throw new SetupException(
@@ -68,8 +68,21 @@ public sealed record ImportOptions
     public IReadOnlyList<Mapping> ParseMappings(IEnumerable<SavedMapping> saved) =>
         MappingFile.Parse(JsonSerializer.Serialize(Mappings ?? saved.Select(one => one.Mapping)), "mappings");
 
-    private static T? Choose<T>(string option, string? given, (string Word, T Value) one, (string Word, T Value) other)
-        where T : struct =>
-        given is null ? null : given == one.Word ? one.Value : given == other.Word ? other.Value
-        : throw new SetupException($"{option} must be {one.Word} or {other.Word}.");
+    // An option is the answer to its question for all files.
+    private Dictionary<string, string> GetAnswers()
+    {
+        (string Id, string? Value)[] options =
+        [
+            ("dates", Dates is null ? null : DateFormat.Parse(Dates).Name),
+            ("decimal", Require("decimalSeparator", DecimalSeparator, "point", "comma")),
+            ("ids", Require("ids", Ids, "numbers", "as-written")),
+            (TextEncoding.QuestionId, Encoding),
+        ];
+        var given = options.Where(one => one.Value is not null).ToDictionary(one => one.Id, one => one.Value!);
+        return (Answers ?? given).Where(one => !given.ContainsKey(one.Key.Split(':')[^1])).Concat(given).ToDictionary();
+    }
+
+    private static string? Require(string option, string? given, string one, string other) =>
+        given is null || given == one || given == other ? given
+        : throw new SetupException($"{option} must be {one} or {other}.");
 }

@@ -61,6 +61,9 @@ public sealed record ImportReport
     /// <summary>The value of the goods sold, after discounts and without shipping.</summary>
     public decimal Revenue { get; init; }
 
+    /// <summary>The gift cards among those goods. Sales reports count them only when they are spent.</summary>
+    public decimal GiftCards { get; init; }
+
     /// <summary>How the total of the sales comes about; null without sales.</summary>
     public OrderSums? Sums { get; init; }
 
@@ -72,9 +75,6 @@ public sealed record ImportReport
 
     /// <summary>The id with which the import can be undone; null if nothing was imported.</summary>
     public Guid? ImportId { get; init; }
-
-    /// <summary>The number of orders whose discount was applied to prices that may already be discounted.</summary>
-    public int AssumedDiscounts { get; init; }
 
     /// <summary>The number of refunds.</summary>
     public int Refunds { get; init; }
@@ -161,10 +161,10 @@ public sealed record ImportReport
             Currency = currencies.Length > 0 ? currencies[0].Key : shopCurrency,
             Sales = main.Sales,
             Revenue = decimal.Round(main.Revenue, 4),
+            GiftCards = main.GiftCards,
             Sums = main.Sales > 0 ? main.Sums : null,
             Months = [.. main.Months.Select(one => new MonthOfSales(one.Key, one.Value.Orders, one.Value.Total))],
             Proof = history.Proof,
-            AssumedDiscounts = figures.AssumedDiscounts,
             Refunds = main.Refunds,
             Refunded = decimal.Round(main.Refunded, 4),
             OtherCurrencies = currencies.Length > 1 ? currencies[1..].ToDictionary() : null,

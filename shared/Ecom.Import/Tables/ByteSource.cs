@@ -7,7 +7,6 @@ namespace Ecom.Import.Tables;
 /// <param name="Open">Opens a stream at the beginning.</param>
 public sealed record ByteSource(string Name, Func<Stream> Open)
 {
-    private const int TrailerBytes = 4;
     private static readonly byte[] _gzipStart = [0x1f, 0x8b, 0x08];
 
     /// <summary>When the file was last written.</summary>
@@ -54,10 +53,22 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
         }
 
         var inner = this with { Open = () => new GZipStream(Open(), CompressionMode.Decompress) };
-        return inner.TryLength() is not { } length
-            ? throw new SetupException($"{Name}: the compressed data is damaged. Download the file again.")
-            : IsComplete(length) ? inner : throw new SetupException(
-                $"{Name}: the file is incomplete, its compressed data ends too early. Download it again.");
+        try
+        {
+            using var bytes = inner.Open();
+            var buffer = new byte[1 << 17];
+            var length = 0L;
+            for (int read; (read = bytes.Read(buffer)) > 0;)
+            {
+                CheckUnpackedSize(length += read);
+            }
+
+            return inner;
+        }
+        catch (InvalidDataException damaged)
+        {
+            throw new SetupException($"{Name}: the file is incomplete or damaged. Download it again.", damaged);
+        }
     }
 
     /// <exception cref="SetupException">The size is over the limit.</exception>
@@ -66,72 +77,6 @@ public sealed record ByteSource(string Name, Func<Stream> Open)
         if (bytes > MaxUnpackedBytes)
         {
             throw new SetupException($"{Name} unpacks to more than {MaxUnpackedBytes:N0} bytes. Split the export.");
-        }
-    }
-
-    // GZipStream does not report truncation. A complete file ends with the length of its last member, which is the
-    // total length unless several files were concatenated.
-    private bool IsComplete(long length)
-    {
-        using var bytes = Open();
-        if (!bytes.CanSeek)
-        {
-            return true;
-        }
-
-        var trailer = new byte[TrailerBytes];
-        bytes.Seek(-TrailerBytes, SeekOrigin.End);
-        bytes.ReadExactly(trailer);
-        var expected = BitConverter.ToUInt32(trailer);
-        if (expected == (uint)length)
-        {
-            return true;
-        }
-
-        var block = new byte[1 << 17];
-        for (var after = bytes.Length; after > _gzipStart.Length; after -= block.Length - _gzipStart.Length + 1)
-        {
-            var offset = bytes.Position = Math.Max(1, after - block.Length);
-            var end = (int)(after - offset);
-            bytes.ReadExactly(block, 0, end);
-            while ((end = block.AsSpan(0, end).LastIndexOf(_gzipStart)) >= 0)
-            {
-                if (GetMember(offset + end).TryLength() == expected)
-                {
-                    return true;
-                }
-            }
-        }
-
-        return false;
-    }
-
-    private ByteSource GetMember(long position) => new(Name, () =>
-    {
-        var bytes = Open();
-        bytes.Position = position;
-        return new GZipStream(bytes, CompressionMode.Decompress);
-    });
-
-    // Null if the compressed data is damaged.
-    private long? TryLength()
-    {
-        try
-        {
-            using var bytes = Open();
-            var buffer = new byte[1 << 17];
-            var length = 0L;
-            for (int read; (read = bytes.Read(buffer)) > 0;)
-            {
-                length += read;
-                CheckUnpackedSize(length);
-            }
-
-            return length;
-        }
-        catch (InvalidDataException)
-        {
-            return null;
         }
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Globalization;
 
 namespace Ecom.Import.Tables;
 
@@ -12,7 +13,8 @@ public static class CurrencySign
         ["₹"] = "INR", ["₩"] = "KRW", ["₪"] = "ILS", ["฿"] = "THB", ["₫"] = "VND", ["fr"] = "CHF", ["fr."] = "CHF",
         ["us$"] = "USD", ["r$"] = "BRL", ["a$"] = "AUD", ["au$"] = "AUD", ["c$"] = "CAD", ["ca$"] = "CAD",
         ["nz$"] = "NZD", ["hk$"] = "HKD", ["s$"] = "SGD", ["mx$"] = "MXN", ["nt$"] = "TWD", ["rp"] = "IDR",
-        ["rm"] = "MYR", ["rmb"] = "CNY", ["人民币"] = "CNY", ["円"] = "JPY", ["원"] = "KRW",
+        ["rm"] = "MYR", ["rmb"] = "CNY", ["人民币"] = "CNY", ["円"] = "JPY", ["원"] = "KRW", ["đ"] = "VND",
+        ["eur"] = "EUR",
     }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     // Symbols shared by several currencies. "$" means USD unless the shop uses another dollar.
@@ -34,6 +36,13 @@ public static class CurrencySign
     /// <summary>Returns whether a text is a known currency code or an ambiguous symbol.</summary>
     public static bool IsCurrency(string text) =>
         _codes.Values.Contains(text) || _shared.ContainsKey(text) || _shared.Values.Any(codes => codes.Contains(text));
+
+    /// <summary>Returns whether a text beside a number is a symbol or has the form of a code.</summary>
+    public static bool IsSign(ReadOnlySpan<char> text) =>
+        (text is [var one] && char.GetUnicodeCategory(one) == UnicodeCategory.CurrencySymbol)
+        || (text.Length == 3 && !text.ContainsAnyExceptInRange('A', 'Z'))
+        || _codes.GetAlternateLookup<ReadOnlySpan<char>>().ContainsKey(text)
+        || _shared.GetAlternateLookup<ReadOnlySpan<char>>().ContainsKey(text.TrimEnd('.'));
 
     /// <summary>Returns the currencies that share a symbol; none if it is unambiguous.</summary>
     public static IReadOnlyList<string> Sharing(string code) => _shared.GetValueOrDefault(code) ?? [];

@@ -3,6 +3,9 @@ using System.Text;
 
 namespace Ecom.Import.Tables;
 
+/// <summary>What the owner has said about a text file, by the names in the questions. Null says nothing.</summary>
+public readonly record struct TextFormat(string? Encoding = null, string? Separator = null);
+
 /// <summary>Opens the tables in a text, JSON, XML, workbook, compressed or archive file.</summary>
 public static class TableFile
 {
@@ -28,19 +31,12 @@ public static class TableFile
     private static readonly char[] _marks = ['\u00ef', '\u00bb', '\u00bf', '\u00ff', '\u00fe', ' ', '\r', '\n', '\t'];
 
     /// <summary>The tables in a file: one, or those of a workbook's sheets or of an archive's files.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="encoding">The text encoding; null to detect it.</param>
     /// <exception cref="SetupException">The file has no table or cannot be read.</exception>
-    public static IReadOnlyList<Table> Open(string path, string? encoding = null) =>
-        Open(ByteSource.FromFile(path), encoding);
-
-    /// <summary>The tables in a file that is given by its bytes.</summary>
-    /// <exception cref="SetupException">The file has no table or cannot be read.</exception>
-    public static IReadOnlyList<Table> Open(ByteSource source, string? encoding = null)
+    public static IReadOnlyList<Table> Open(ByteSource source, TextFormat format = default)
     {
         try
         {
-            var tables = Open(source, encoding, new UnpackedFiles(), archives: 0);
+            var tables = Open(source, format, new UnpackedFiles(), archives: 0);
             foreach (var table in tables)
             {
                 table.ModifiedAt = source.ModifiedAt;
@@ -59,7 +55,7 @@ public static class TableFile
         }
     }
 
-    private static IReadOnlyList<Table> Open(ByteSource source, string? encoding, UnpackedFiles unpacked, int archives)
+    private static IReadOnlyList<Table> Open(ByteSource source, TextFormat format, UnpackedFiles unpacked, int archives)
     {
         source = source.Decompressed();
         var start = source.ReadStart(StartBytes);
@@ -78,7 +74,7 @@ public static class TableFile
 
         if (letters is ['P', 'K', < '\t', ..])
         {
-            return OpenArchive(source, encoding, unpacked, archives);
+            return OpenArchive(source, format, unpacked, archives);
         }
 
         if (letters.StartsWith("\u00d0\u00cf\u0011\u00e0", StringComparison.Ordinal))
@@ -94,15 +90,18 @@ public static class TableFile
             ['<', ..] when text.Contains("<html", StringComparison.OrdinalIgnoreCase) => throw new SetupException(
                 $"{name} is a web page, not an export. Log in and download it again."),
             ['<', ..] => [new XmlTable(source) { Name = name }],
-            ['{' or '[', ..] => [new JsonTable(source, TextEncoding.Resolve(source, encoding)) { Name = name }],
+            ['{' or '[', ..] =>
+                [new JsonTable(source, TextEncoding.Resolve(source, format.Encoding)) { Name = name }],
             ['/' or '#' or '`', ..] when text.Split('\n') is [_, ['{' or '[', ..], ..] =>
                 throw new SetupException($"{name} line 1: this is not JSON, as the lines below are. Delete it."),
-            _ => [new TextTable(source, TextEncoding.Resolve(source, encoding)) { Name = name }],
+            _ =>
+                [new TextTable(source, TextEncoding.Resolve(source, format.Encoding),
+                    format.Separator) { Name = name }],
         };
     }
 
     private static IReadOnlyList<Table> OpenArchive(
-        ByteSource source, string? encoding, UnpackedFiles unpacked, int archives)
+        ByteSource source, TextFormat format, UnpackedFiles unpacked, int archives)
     {
         source = unpacked.ToSeekable(source);
         List<string> entries;
@@ -132,7 +131,7 @@ public static class TableFile
                     Name = files.Length == 1 ? Path.GetFileName(entry) : $"{source.Name}, {entry}",
                     Open = () => new ZipArchive(source.Open()).GetEntry(entry)!.Open(),
                 },
-                encoding,
+                format,
                 unpacked,
                 archives + 1))]
             : throw new SetupException($"{source.Name}: the archive holds no file.");

@@ -1,65 +1,72 @@
+using Ecom.Import.Mappings;
 using Sylvan.Data.Csv;
 
 namespace Ecom.Import.Tables;
 
-/// <summary>Delimited text. The separator (comma, semicolon, tab or bar) is detected from the first lines.</summary>
+/// <summary>Delimited text. Unless the owner has chosen a separator, the library finds it in the first line.</summary>
 public sealed class TextTable : Table
 {
+    public const string QuestionId = "separator";
+
     private const int SampleLength = 1 << 18;
     private const int MaxRowLength = 1 << 24;
-    private const int MaxSampled = 200;
-
-    private static readonly (char Sign, string Name)[] _separators =
-        [(',', "commas"), (';', "semicolons"), ('\t', "tabs"), ('|', "bars")];
+    private const int ExampleLength = 60;
 
     private readonly ByteSource _source;
     private readonly TextEncoding _encoding;
-    private readonly (char Sign, string Name) _separator;
     private readonly bool _hasQuotes;
 
-    public TextTable(ByteSource source, TextEncoding encoding)
+    /// <exception cref="SetupException">
+    /// The separator is unknown, or the one of the first line splits nothing.
+    /// </exception>
+    public TextTable(ByteSource source, TextEncoding encoding, string? separator = null)
     {
-        _source = source;
-        _encoding = encoding;
-        using var text = _encoding.Read(source);
+        (_source, _encoding) = (source, encoding);
+        using var text = encoding.Read(source);
         var letters = new char[SampleLength];
-        var sample = new string(letters, 0, text.ReadBlock(letters));
-        var isComplete = sample.Length < SampleLength;
-        _separator = Array.Find(_separators, one => sample.StartsWith($"sep={one.Sign}", StringComparison.Ordinal));
-        if (_separator == default)
+        var sample = new string(letters, 0, text.ReadBlock(letters)).TrimStart('\r', '\n');
+        var first = sample.Split(['\r', '\n'], 2)[0];
+        Separator = separator ?? Separators.First(one => CountFields(first, one.Value) == CountFields(first, null)).Key;
+        if (!Separators.TryGetValue(Separator, out var sign))
         {
-            _separator = _separators.MaxBy(one => ScoreSeparator(sample, one.Sign, isComplete));
+            throw new SetupException($"The separator is one of {string.Join(", ", Separators.Keys)}, not {separator}.");
         }
 
         // Tab-separated files often contain unescaped quotation marks.
-        _hasQuotes = _separator.Sign != '\t' || QuotesFields(sample);
+        _hasQuotes = sign != '\t' || QuotesFields(sample);
         Head = ReadHead(Open([]));
+
+        // A title above the header has other separators than the table, or none.
+        if (separator is null && Head.FirstOrDefault(row => row.Length == 1 && Separators.Values.Any(
+            other => other != sign && row[0].Count(other) > 1 && (other != ' ' || Head.All(one => one.Length <= 1))))
+            is [var line])
+        {
+            throw Ask(line);
+        }
     }
 
-    /// <summary>The supported field separators, in order of preference.</summary>
-    public static IEnumerable<char> Separators => _separators.Select(separator => separator.Sign);
+    /// <summary>The supported separators by name.</summary>
+    public static IReadOnlyDictionary<string, char> Separators { get; } = new OrderedDictionary<string, char>
+    {
+        ["comma"] = ',', ["semicolon"] = ';', ["tab"] = '\t', ["bar"] = '|', ["space"] = ' ',
+    };
 
-    /// <summary>The field separator.</summary>
-    public char Separator => _separator.Sign;
+    /// <summary>The name of the separator.</summary>
+    public string Separator { get; }
 
-    /// <summary>The raw non-blank lines.</summary>
-    public IEnumerable<(int Number, string Text)> Lines => TextLines.Read(_source, _encoding);
+    public override string Format => Separator == "comma" ? _encoding.Name : $"{_encoding.Name}, {Separator}s";
 
-    public override string Format => _separator.Sign == ',' ? _encoding.Name : $"{_encoding.Name}, {_separator.Name}";
-
-    public override bool HasInvalidCharacters => _encoding.IsBroken;
+    public override bool HasInvalidCharacters => _encoding.IsChosen;
 
     public override IReadOnlyList<string[]> Head { get; }
 
     public override TableReader Open(IReadOnlyList<string> columns) =>
-        new Reader(Read(_encoding.Read(_source), _separator.Sign, _hasQuotes), _source.Name);
+        new Reader(Read(_encoding.Read(_source), Separators[Separator], _hasQuotes), _source.Name);
 
-    /// <summary>Opens text that is in memory, and so needs no limit on the length of a row.</summary>
-    internal static TableReader Open(string text, char separator) =>
-        new Reader(Read(new StringReader(text), separator, maxRowLength: int.MaxValue), "text");
+    /// <summary>Opens the whole text, for a reader that splits it in another way.</summary>
+    public StreamReader OpenText() => _encoding.Read(_source);
 
-    private static CsvDataReader Read(
-        TextReader text, char separator, bool hasQuotes = true, int maxRowLength = MaxRowLength) =>
+    private static CsvDataReader Read(TextReader text, char? separator, bool hasQuotes) =>
         CsvDataReader.Create(text, new CsvDataReaderOptions
         {
             HasHeaders = false,
@@ -68,42 +75,32 @@ public sealed class TextTable : Table
             // Order numbers may start with '#', which the library treats as a comment by default.
             Comment = '\0',
             CsvStyle = CsvStyle.Lax,
-            MaxBufferSize = maxRowLength,
+            MaxBufferSize = MaxRowLength,
         });
 
-    // Scores a separator higher if it gives many columns and the same count in most rows.
-    private static double ScoreSeparator(string sample, char separator, bool isComplete)
+    // The library does not tell which separator it has found.
+    private static int CountFields(string line, char? separator)
     {
-        using var csv = Read(new StringReader(sample), separator);
-        var counts = new List<int>();
-        try
-        {
-            while (counts.Count < MaxSampled && csv.Read())
-            {
-                if (csv.RowFieldCount > 1 || !csv.GetFieldSpan(0).IsWhiteSpace())
-                {
-                    counts.Add(csv.RowFieldCount);
-                }
-            }
-        }
-        catch (CsvFormatException)
-        {
-            return 0;
-        }
-
-        if (!isComplete && counts is { Count: > 1 and < MaxSampled })
-        {
-            counts.RemoveAt(counts.Count - 1);
-        }
-
-        var even = counts.Where(count => count > 1).CountBy(count => count).DefaultIfEmpty().MaxBy(pair => pair.Value);
-        var share = (double)even.Value / Math.Max(1, counts.Count);
-        return share * share * even.Key;
+        using var csv = Read(new StringReader(line), separator, hasQuotes: false);
+        return csv.FieldCount;
     }
 
     private static bool QuotesFields(string sample) =>
         sample.Split('\n').SelectMany(line => line.TrimEnd('\r').Split('\t'))
             .Any(field => field is ['"', .., '"'] && field.Count(letter => letter == '"') % 2 == 0);
+
+    private SetupException Ask(string line) =>
+        new($"{_source.Name}: the first line does not show what separates the columns. Choose the separator.")
+        {
+            Prompts =
+            [
+                FormatPrompt.Create(QuestionId, "what separates the columns?",
+                [
+                    .. Separators.Select(one => (one.Key,
+                        $"{one.Key}: [{line[..Math.Min(line.Length, ExampleLength)].Replace($"{one.Value}", "] [")}]")),
+                ]),
+            ],
+        };
 
     private sealed class Reader(CsvDataReader csv, string name) : TableReader
     {

@@ -6,8 +6,6 @@ namespace Ecom.Import.Tables;
 /// <summary>Time zones as programs name them: "CET", "Europe/Berlin", "Eastern Time", "London".</summary>
 public static class ZoneNames
 {
-    private const int MaxNameLength = 40;
-
     // Hours from UTC.
     private static readonly FrozenDictionary<string, double> _short = new Dictionary<string, double>
     {
@@ -37,13 +35,17 @@ public static class ZoneNames
     private static readonly ConcurrentDictionary<string, TimeZoneInfo> _found = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns the time zone with a name; null if it is unknown.</summary>
-    public static TimeZoneInfo? Find(ReadOnlySpan<char> name)
+    /// <param name="name">What follows a time of day.</param>
+    /// <param name="own">The zone of times that name none.</param>
+    public static TimeZoneInfo? Find(ReadOnlySpan<char> name, TimeZoneInfo own)
     {
-        if (name.Length is 0 or > MaxNameLength || !char.IsLetter(name[0]))
+        // IST is India's time, except in the two other countries that use this name.
+        if (name is "" or "Uhr" or "hs." || (name is "IST" && own.Id is "Europe/Dublin" or "Asia/Jerusalem"))
         {
-            return null;
+            return own;
         }
 
+        name = name.IndexOf('(') is > 0 and var note ? name[..note].Trim() : name;
         if (!_found.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out var zone)
             && Resolve(name.ToString()) is { } found)
         {

@@ -144,7 +144,7 @@ public static class VendorMapping
                 break;
             case RecordKind.Orders:
                 var catalogue = new Catalogue { IdsByVariant = options.ProductIds.ToDictionary() };
-                var orders = new OrderIntake(people, catalogue, totals, writer, events.Add);
+                var orders = new OrderIntake(people, catalogue, totals, writer, DateTimeOffset.MaxValue, events.Add);
                 orders.Add(rows, errors);
                 events.AddRange(orders.Cancellations.Select(cancellation => cancellation.Event));
                 var payments = ReadPayments(json, rows, new OrderReader(people, catalogue), options);

@@ -84,7 +84,7 @@ public sealed class ImportPageTests(DemoShop shop)
     [Fact]
     public async Task An_added_column_leads_to_a_reading_that_the_file_confirms()
     {
-        var text = "Order,Date,Customer ID,SKU,Quantity,Price,Delivery,Order Total\n"
+        var text = "Order,Date,Customer ID,SKU,Quantity,Unit price,Rahti,Order Total\n"
             + "1,2024-03-14,k,MUG,2,10.00,4.50,24.50\n2,2024-04-15,k,JUG,1,7.00,3.00,10.00\n";
         await using var tab = await shop.OpenAsync(Roles.Ops, "/imports");
         await tab.Page.Locator("[type=file]").SetInputFilesAsync(
@@ -92,16 +92,43 @@ public sealed class ImportPageTests(DemoShop shop)
         await tab.SeeAsync("contradict this reading");
         await tab.SeeAsync("2 × MUG at £10.00", tab.Card("Order 1"));
         await tab.SeeAsync("2 × MUG", tab.Card("Best sellers"));
+        await tab.SeeAsync("These columns are not read");
         await Expect(tab.Button("Start import")).ToHaveCountAsync(0);
         await tab.CheckLayoutAsync("import-warning");
 
         await tab.Card("Columns").Locator("summary").ClickAsync();
-        await tab.Card("Columns").GetByLabel("Shipping", new() { Exact = true }).SelectOptionAsync("Delivery");
+        await tab.Card("Columns").GetByLabel("Shipping", new() { Exact = true }).SelectOptionAsync("Rahti");
         await tab.Button("Continue").ClickAsync();
 
         await tab.SeeAsync("own totals confirm this reading");
         await tab.SeeAsync("£24.50", tab.Row("Mar 2024"));
         await Expect(tab.Button("Start import")).ToBeVisibleAsync();
+        await shop.As(Roles.Ops).DeleteAsync("ingestion", $"/v1{new Uri(tab.Page.Url).AbsolutePath}");
+    }
+
+    [Fact]
+    public async Task What_decides_the_money_is_asked_until_it_is_answered()
+    {
+        var text = "Order,Date,SKU,Quantity,Price,VAT,Status\n1,2024-03-14,Café,2,10.00,4.00,valmis\n"
+            + "2,2024-03-15,Jug,1,7.00,1.40,peruttu\n3,2024-03-16,Jug,1,7.00,1.40,noudettu\n";
+        await using var tab = await shop.OpenAsync(Roles.Ops, "/imports");
+        await tab.Page.Locator("[type=file]").SetInputFilesAsync(
+            new FilePayload { Name = "till.csv", MimeType = "text/csv", Buffer = Encoding.Latin1.GetBytes(text) });
+
+        await tab.Page.GetByLabel("Which encoding")
+            .SelectOptionAsync(new SelectOptionValue { Value = "windows-1252" });
+        await tab.Button("Continue").ClickAsync();
+        await tab.Page.GetByLabel("The amount is for").SelectOptionAsync("unit");
+        await tab.Page.GetByLabel("The tax is").SelectOptionAsync("added");
+        await tab.Page.GetByLabel("What does 'peruttu'").SelectOptionAsync("none");
+        await tab.Page.GetByLabel("Statuses that you leave open").SelectOptionAsync("sale");
+        await Expect(tab.Button("Start import")).ToHaveCountAsync(0);
+        await tab.CheckLayoutAsync("import-questions");
+        await tab.Button("Continue").ClickAsync();
+
+        await Expect(tab.Button("Start import")).ToBeVisibleAsync();
+        await tab.SeeAsync("£32.40", tab.Row("Mar 2024"));
+        await tab.SeeAsync("2 × Café", tab.Card("Best sellers"));
         await shop.As(Roles.Ops).DeleteAsync("ingestion", $"/v1{new Uri(tab.Page.Url).AbsolutePath}");
     }
 }

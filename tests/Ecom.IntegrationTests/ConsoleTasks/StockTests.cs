@@ -250,6 +250,34 @@ public sealed class StockTests(DemoShop shop)
     }
 
     [Fact]
+    public async Task The_format_of_a_sheet_is_chosen_beside_its_values()
+    {
+        var name = DemoShop.NewId("Müller");
+        var sheet = Encoding.Latin1.GetBytes($"Supplier;Pack size\n{name};1.200");
+        await using var tab = await shop.OpenAsync(Roles.Planner, "/stock/suppliers");
+        await tab.Button("Upload a sheet").ClickAsync();
+        await tab.Dialog.GetByLabel("CSV or Excel file")
+            .SetInputFilesAsync(new FilePayload { Name = "suppliers.csv", MimeType = "text/csv", Buffer = sheet });
+
+        await ChooseAsync("not text in UTF-8", "Western European: Müller");
+        await ChooseAsync("The number 1.200", "Decimal comma: 1200");
+        await tab.CheckLayoutAsync("stock-sheet-format");
+        await tab.Button("Upload", tab.Dialog).ClickAsync();
+
+        await tab.SeeAsync($"Added: {name}");
+        await tab.GoToAsync($"/stock/suppliers/{Uri.EscapeDataString(name)}");
+        await tab.SeeAsync("In packs of 1,200");
+
+        async Task ChooseAsync(string question, string reading)
+        {
+            await tab.Button("Upload", tab.Dialog).ClickAsync();
+            var field = tab.Dialog.GetByLabel(question);
+            var option = field.Locator("option", new() { HasText = reading });
+            await field.SelectOptionAsync((await option.GetAttributeAsync("value"))!);
+        }
+    }
+
+    [Fact]
     public async Task A_viewer_reads_everything_changes_nothing_and_is_told_of_an_unknown_product()
     {
         await using var tab = await shop.OpenAsync(Roles.Viewer, "/stock");

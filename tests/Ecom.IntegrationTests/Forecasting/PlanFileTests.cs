@@ -42,7 +42,8 @@ public sealed class PlanFileTests : IAsyncLifetime
             """;
         for (var time = 0; time < 2; time++)
         {
-            var response = await PutAsync("promotions", Encoding.Latin1.GetBytes(Sheet));
+            var response = await PutAsync(
+                "promotions", Encoding.Latin1.GetBytes(Sheet), type: "text/csv; charset=cp1252");
 
             Assert.Equal("windows-1252", response.GetProperty("encoding").GetString());
             Assert.Equal(3, response.GetProperty("taken").GetInt32());
@@ -157,6 +158,21 @@ public sealed class PlanFileTests : IAsyncLifetime
             using var deleted = await Shop.Service.CreateClient("ops").DeleteAsync($"/v1/{path}");
             Assert.Equal(HttpStatusCode.NoContent, deleted.StatusCode);
         }
+    }
+
+    [Fact]
+    public async Task Nothing_is_saved_until_the_format_is_clear()
+    {
+        const string Sheet = "number;productId;quantity;unitPrice\n1.0;tea;5;2\n2;pen;5;1.200";
+        using var ops = Shop.Service.CreateClient("ops");
+
+        using var asked = await ops.PutAsync("/v1/purchase-orders", new StringContent(Sheet, null, "text/csv"));
+
+        Assert.Equal(HttpStatusCode.BadRequest, asked.StatusCode);
+        var question = (await asked.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("question");
+        Assert.Equal("decimal", question.GetProperty("parameter").GetString());
+        var answered = await PutAsync("purchase-orders?decimal=comma", Encoding.UTF8.GetBytes(Sheet), taken: 2);
+        Assert.Equal("1|2", Join(answered, "added"));
     }
 
     [Fact]

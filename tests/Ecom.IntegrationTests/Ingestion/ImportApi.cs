@@ -8,7 +8,7 @@ namespace Ecom.IntegrationTests.Ingestion;
 /// <summary>Calls <c>/v1/imports</c> with the key of one scope.</summary>
 internal sealed class ImportApi(ServiceHost service, string scope = "ingest") : IDisposable
 {
-    public const string Header = "Order,Date,Customer ID,SKU,Quantity,Price\n";
+    public const string Header = "Order,Date,Customer ID,SKU,Quantity,Unit price\n";
 
     public HttpClient Http { get; } = service.CreateClient(scope);
 

@@ -3,6 +3,7 @@ using Ecom.Cli.Import;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
+using Ecom.Import.Tables;
 using Ecom.Ingestion.Retention;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -14,7 +15,7 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed partial class ImportTests(IngestionFixture ingestion) : IClassFixture<IngestionFixture>, IDisposable
 {
     private const string Header = ImportApi.Header;
-    private const string WithStatus = "Order,Date,Customer ID,SKU,Quantity,Price,Status,Cancelled at,Type\n";
+    private const string WithStatus = "Order,Date,Customer ID,SKU,Quantity,Unit price,Status,Cancelled at,Type\n";
 
     private const string Orders = """
         Name,Email,Financial Status,Total,Created at,Lineitem quantity,Lineitem name,Lineitem price,Lineitem sku
@@ -62,9 +63,8 @@ public sealed partial class ImportTests(IngestionFixture ingestion) : IClassFixt
         const string Visits = "timestamp,visitorid,event,itemid,transactionid\n"
             + "1772359200000,71,view,5,\n1772359260000,72,view,5,\n";
         using var reader = new HistoryReader(new ReadOptions());
-        reader.Read([Write("events.csv", Visits)], [], _ => { });
-        reader.ResolveFormats();
-        using var history = reader.Build(TimeSpan.Zero, default);
+        using var history = reader.Preview(
+            [ByteSource.FromFile(Write("events.csv", Visits))], [], _ => { }, () => default, default);
         await new IngestionGateway(_api.Http, TimeProvider.System)
             .SendEventsAsync([history.Events.First().Json], default);
 

@@ -26,7 +26,7 @@ internal static class EventFile
           group line by line.InvoiceNo into order
           from code in order.Select(line => line.StockCode).Distinct()
           select Create(order.First().CustomerId, code, Purchase, new(order.First().InvoiceDate, TimeSpan.Zero))
-        : ReadTable(TableFile.Open(file.FullName)[0]);
+        : ReadTable(file);
 
     /// <summary>Reads one basket from each line, as orders of different buyers that are a minute apart.</summary>
     public static IEnumerable<InteractionLine> ReadBaskets(FileInfo file)
@@ -36,31 +36,31 @@ internal static class EventFile
             Create($"{at}", read.Items[item], Purchase, DateTimeOffset.UnixEpoch.AddMinutes(at))));
     }
 
-    private static IEnumerable<InteractionLine> ReadTable(Table table)
+    private static IEnumerable<InteractionLine> ReadTable(FileInfo file)
     {
-        var rows = FieldRows.Read(table).ToList();
+        var rows = FieldRows.Read(file.FullName).ToList();
         var header = Array.ConvertAll(
             rows[0].Fields, name => string.Concat(name.Where(char.IsLetter)).ToLowerInvariant());
         var visitor = Require("visitor", "customer", "user", "session");
         var (product, time) = (Require("product", "item"), Require("time", "timestamp", "date"));
         var kind = Find("event", "eventtype", "eventname", "kind", "type");
-        var formats = new FormatDetector();
+        var formats = new DateReadings();
         foreach (var (line, fields) in rows.Skip(1))
         {
-            formats.ObserveTime(
+            formats.Observe(
                 fields.Length > new[] { visitor, product, time, kind }.Max() && fields[visitor] != ""
                     && fields[product] != ""
                     ? fields[time]
                     : throw Error(line, "a field is missing"));
         }
 
-        var dates = formats.GetDateOrder(table.Name);
+        var dates = formats.GetFormat(file.Name);
         return rows.Skip(1).Select(row => Create(
             row.Fields[visitor],
             row.Fields[product],
             kind < 0 ? "view" : ReadKind(row.Line, row.Fields[kind].ToLowerInvariant()),
-            TimeText.TryRead(row.Fields[time], dates, TimeZoneInfo.Utc, out var at)
-                ? at
+            dates.TryRead(row.Fields[time], TimeZoneInfo.Utc, out var at)
+                ? at.ToUniversalTime()
                 : throw Error(row.Line, $"'{row.Fields[time]}' is not a time")));
 
         int Find(params string[] names) => names
@@ -74,7 +74,7 @@ internal static class EventFile
             ? text
             : throw Error(line, $"the event '{text}' is not one of {string.Join(", ", _weights.Keys)}");
 
-        SetupException Error(int line, string reason) => new($"{table.Name} line {line}: {reason}.");
+        SetupException Error(int line, string reason) => new($"{file.Name} line {line}: {reason}.");
     }
 
     private static InteractionLine Create(string visitor, string product, string kind, DateTimeOffset at) =>

@@ -60,7 +60,7 @@ internal static class InteractionFile
         }
     }
 
-    private static bool IsNumber(string field) => NumberText.TryRead(field.Trim('"'), '.', out _);
+    private static bool IsNumber(string field) => NumberText.Read(field.Trim('"'), '.') is not null;
 
     private static decimal ParseRating(string field) =>
         decimal.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out var rating)

@@ -19,8 +19,8 @@ internal static class OnlineRetailFile
         var lines = new List<RetailLine>();
         MappedTable[] tables =
         [
-            .. from table in TableFile.Open(path)
-               let found = MappingDetector.Find(table, [mapping])
+            .. from table in TableFile.Open(ByteSource.FromFile(path))
+               let found = MappingDetector.Find(table, [mapping], _ => false)
                where found?.Mapping == mapping
                select new MappedTable(table, mapping, found!.Value.Row, 0),
         ];
@@ -33,11 +33,8 @@ internal static class OnlineRetailFile
         foreach (var table in tables)
         {
             var records = table.Read((line, reason) => throw Error(table, line, reason)).ToList();
-            table.DecimalSeparator = table.Formats.DecimalSeparator
-                ?? throw Error(table, 1, $"{table.Formats.AmbiguousNumber} may be thousands");
-            table.Dates = table.Formats.Dates
-                ?? throw Error(
-                    table, 1, $"{table.Formats.AmbiguousDate} may begin with day or month; write 2011-12-31");
+            table.DecimalSeparator = table.Numbers.GetPoint(table.Table);
+            table.Dates = table.Times.GetFormat(table.Table.Name);
             lines.EnsureCapacity(lines.Count + records.Count);
             lines.AddRange(records.Select(ToLine));
         }

@@ -51,7 +51,7 @@ internal static class RecommendEvaluation
                 GetName(ratings),
                 RatingsEvaluation.Factorisation,
                 RatingsEvaluation.Run(
-                    RatingsFile.Read(ratings, report), options.Seed, report, cancellation: cancellation))
+                    RatingsFile.Read(ratings), options.Seed, report, cancellation: cancellation))
             {
                 Use = "served once the trainer ratings has made it",
             },

@@ -21,7 +21,7 @@ internal static class ReferenceTable
     private static readonly string[] _allowedForServices =
     [
         "Ecom.Contracts", "Ecom.Features", "Ecom.Algorithms", "Ecom.Rules", .. ServiceLibraries, "Ecom.Client",
-        "Ecom.Import", "Ecom.Ledger", "Ecom.Api",
+        "Ecom.Import", "Ecom.Uploads", "Ecom.Ledger", "Ecom.Api",
     ];
 
     private static readonly Dictionary<string, string[]> _allowed = new()
@@ -42,6 +42,7 @@ internal static class ReferenceTable
         ["Ecom.Webhooks"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.Client"] = ["Ecom.Api"],
         ["Ecom.Import"] = [],
+        ["Ecom.Uploads"] = ["Ecom.Import"],
         ["Ecom.Cli"] = ["Ecom.Api", "Ecom.Client", "Ecom.Contracts", "Ecom.Ledger", "Ecom.Import"],
         ["Ecom.Lab"] =
         [

@@ -12,9 +12,9 @@ public sealed class TypedNumberTests
     [InlineData(" -4.80 ", -4.8)]
     [InlineData("0,125", 0.125)]
     [InlineData("1,200", null)]
-    [InlineData("1.200,50", null)]
+    [InlineData("1.200,50", 1200.5)]
     [InlineData("£4.80", null)]
-    [InlineData("1e3", null)]
+    [InlineData("1,2,3", null)]
     public void A_number_is_read_only_if_it_has_one_meaning(string text, double? expected) =>
         Assert.Equal(expected?.ToDecimal(), TypedNumber.Parse(text));
 
@@ -24,7 +24,8 @@ public sealed class TypedNumberTests
     [InlineData("de", "1.175", null, null)]
     [InlineData("de", "1,175", null, 1.175)]
     [InlineData("de", "4.80", 2, 4.8)]
-    [InlineData("de", "1,299.00", 2, null)]
+    [InlineData("en", "12,5", 2, 12.5)]
+    [InlineData("fr", "1.299", 2, null)]
     [InlineData("fr", "1 299,5", 2, 1299.5)]
     [InlineData("de-CH", "1’299.50", 2, 1299.5)]
     [InlineData("en-IN", "12,34,567", 0, 1234567.0)]

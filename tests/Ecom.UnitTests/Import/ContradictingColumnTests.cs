@@ -44,16 +44,6 @@ public sealed class ContradictingColumnTests : IDisposable
         Invoice Number,Invoice Date,Email,SKU,Quantity,Unit Price,Discount,Line Amount,Currency
         INV-1,15/03/2026,ann@example.com,TEE,2,20.00,25,30.00,GBP
         """, 1, 30, 0, 0)]
-    // Prices that are line totals, as each order total confirms.
-    [InlineData("""
-        Order ID,Date,Email,SKU,Quantity,Price,Order Total
-        101,2026-03-15,ann@example.com,MUG,2,20.00,20.00
-        102,2026-03-16,bob@example.com,MUG,3,30.00,30.00
-        """, 2, 50, 0, 0)]
-    [InlineData("""
-        Order ID,Date,Email,SKU,Quantity,Price,Order Total,Qty Refunded
-        101,2026-03-15,ann@example.com,MUG,2,20.00,20.00,1
-        """, 1, 20, 1, 10)]
     // A coupon that only the total shows.
     [InlineData("""
         Order ID,Date,Email,SKU,Quantity,Price,Coupon Code,Shipping Cost,Order Total
@@ -82,14 +72,14 @@ public sealed class ContradictingColumnTests : IDisposable
     }
 
     [Theory]
-    [InlineData("Discount", "10.00")]
-    [InlineData("Coupon Code", "TWOFORONE")]
-    public void Two_for_the_price_of_one_keep_their_price(string column, string value)
+    [InlineData("Discount", "10.00", "discount=order-amount")]
+    [InlineData("Coupon Code", "TWOFORONE", "amountPer=unit")]
+    public void Two_for_the_price_of_one_keep_their_price(string column, string value, string answer)
     {
         var history = _files.Read($"""
             Order ID,Date,Email,SKU,Quantity,Price,{column},Order Total
             101,2026-03-15,ann@example.com,MUG,2,10.00,{value},10.00
-            """);
+            """, ShopFiles.Answer(answer));
 
         var order = Assert.Single(ShopFiles.Events(history, "Order Completed")).GetProperty("properties");
         Assert.Equal(10, order.GetProperty("products")[0].GetProperty("price").GetDecimal());

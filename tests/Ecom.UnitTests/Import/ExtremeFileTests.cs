@@ -12,7 +12,7 @@ public sealed class ExtremeFileTests : IDisposable
     [Theory]
     [InlineData("00:00:1773220562000000")]
     [InlineData("999999999:00")]
-    public void A_huge_time_of_day_is_not_a_time(string text) => Assert.False(ClockText.TryRead(text, out _, out _));
+    public void A_huge_time_of_day_is_not_a_time(string text) => Assert.False(DateFormat.IsDate($"2026-03-05 {text}"));
 
     [Theory]
     [InlineData("PK,Name\n1,Mug\n", "PK")]
@@ -37,7 +37,7 @@ public sealed class ExtremeFileTests : IDisposable
 
     private static string Repeat(string text, int times) => string.Concat(Enumerable.Repeat(text, times));
 
-    private Table Open(string text) => Assert.Single(TableFile.Open(_files.Write("export", text)));
+    private Table Open(string text) => Assert.Single(TableFile.Open(ByteSource.FromFile(_files.Write("export", text))));
 
     private void AssertRejected(string text, string reason) =>
         Assert.Contains(reason, Assert.Throws<SetupException>(() => Open(text)).Message, StringComparison.Ordinal);

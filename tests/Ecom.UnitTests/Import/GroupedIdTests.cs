@@ -8,7 +8,7 @@ namespace Ecom.UnitTests.Import;
 public sealed class GroupedIdTests : IDisposable
 {
     private const string Header = "InvoiceNo;StockCode;Description;Quantity;InvoiceDate;UnitPrice;CustomerID;Country\n";
-    private static readonly ReadOptions _numbers = new() { IdsAreNumbers = true };
+    private static readonly ReadOptions _numbers = ShopFiles.Answer("ids=numbers");
 
     private readonly ShopFiles _files = new();
 
@@ -27,9 +27,6 @@ public sealed class GroupedIdTests : IDisposable
         var history = _files.Read(Orders(separator, fraction), _numbers);
 
         Assert.Equal(Texts(_files.Read(Orders(""))), Texts(history));
-        Assert.Contains(
-            $"  order ids are read without their thousands separator: 1{separator}001{fraction} is 1001",
-            HistoryDisplay.Lines(history, ShopFiles.Report(history), new ShopSettings("GBP", "UTC")));
     }
 
     [Fact]
@@ -37,13 +34,13 @@ public sealed class GroupedIdTests : IDisposable
     {
         var message = Assert.Throws<SetupException>(() => _files.Read(Orders(","))).Message;
 
-        Assert.Contains("ids such as 1,001 have a thousands separator", message, StringComparison.Ordinal);
+        Assert.Contains("Ids such as 1,001 have a thousands separator", message, StringComparison.Ordinal);
         Assert.EndsWith("Say --ids numbers or as-written.", message, StringComparison.Ordinal);
     }
 
     [Fact]
     public void As_written_they_keep_the_message_ids_of_earlier_imports() => Assert.Contains(
-        ShopFiles.Events(_files.Read(Orders(","), new ReadOptions { IdsAreNumbers = false })),
+        ShopFiles.Events(_files.Read(Orders(","), ShopFiles.Answer("ids=as-written"))),
         item => item.GetProperty("messageId").GetString() == "online-retail-1,001");
 
     [Theory]

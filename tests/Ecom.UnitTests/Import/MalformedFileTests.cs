@@ -96,7 +96,7 @@ public sealed class MalformedFileTests : IDisposable
     }
 
     [Theory]
-    [InlineData("user_id,event\n1,view\n", "This is no known export")]
+    [InlineData("user_id,event\n1,wibble\n", "This is no known export")]
     [InlineData("Name,Email,Financial Status,Lineitem name\n1,2,3,4\n", "What are its rows?")]
     [InlineData("<!DOCTYPE html><html><body>Log in</body></html>", "is a web page")]
     [InlineData("%PDF-1.7", "is a PDF document")]

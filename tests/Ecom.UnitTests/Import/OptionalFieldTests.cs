@@ -1,23 +1,26 @@
 using System.Text;
 using Ecom.Import.Events;
+using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
 using Ecom.UnitTests.Ingestion;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>Campaigns, tax and shipping are imported without changing the order total.</summary>
+/// <summary>Campaigns, tax and shipping are imported with their order.</summary>
 public sealed class OptionalFieldTests : IDisposable
 {
     private const string Header = "Order ID,Date,SKU,Quantity,Price,Tax,Shipping,Sales Channel,utm_source,Referrer\n";
     private const string List = Header + "1,2026-02-01,MUG,2,12,4,3,web,news,https://b.example/x\n";
+
+    private static readonly ReadOptions Within = ShopFiles.Answer("tax=included");
 
     private readonly ShopFiles _files = new();
 
     public void Dispose() => _files.Dispose();
 
     [Theory]
-    [InlineData("list.csv", List, "2400|400|300|web|news|b.example")]
+    [InlineData("list.csv", List, "2700|400|300|web|news|b.example")]
     [InlineData("commas.csv", "Order ID;Date;SKU;Quantity;Price;Tax\n1;2026-02-01;MUG;2;12;3,83\n", "2400|383||||")]
     [InlineData("amazon.csv", """
         amazon-order-id,purchase-date,order-status,sales-channel,sku,quantity,item-price,item-tax,shipping-tax
@@ -37,10 +40,13 @@ public sealed class OptionalFieldTests : IDisposable
           {"key":"_wc_order_attribution_utm_source","value":"news"},
           {"key":"_wc_order_attribution_referrer","value":"https://b.example/x"}]}]
         """, "2700|400|300|checkout|news|b.example")]
-    public void An_order_keeps_its_details(string name, string text, string expected) => Assert.Equal(
-        expected,
-        Ingest(_files.Read([_files.Write(name, text + "\n")]),
-            "total.amount tax.amount shipping.amount affiliation source.campaign.source source.referrerHost"));
+    public void An_order_keeps_its_details(string name, string text, string expected)
+    {
+        var history = _files.Read([_files.Write(name, text + "\n")], Path.GetExtension(name) == ".csv" ? Within : null);
+
+        Assert.Equal(expected, Ingest(
+            history, "total.amount tax.amount shipping.amount affiliation source.campaign.source source.referrerHost"));
+    }
 
     [Fact]
     public void A_BigQuery_search_keeps_campaign_referrer_and_result_count()
@@ -59,7 +65,13 @@ public sealed class OptionalFieldTests : IDisposable
     [Fact]
     public void Unreadable_values_are_reported_and_the_order_is_imported()
     {
-        var history = _files.Read(Header + "1,2026-02-01,MUG,2,12,19%,DHL,,,\n");
+        var mapping = MappingFile.Parse("""
+            {"name": "own", "holds": "orders", "fields": {"order": "Order ID", "time": "Date", "product": "SKU",
+             "quantity": "Quantity", "price": "Price", "includedTax": "Tax", "includedShipping": "Shipping"}}
+            """, "own.json");
+
+        var history =
+            _files.Read([_files.Write("shop.csv", Header + "1,2026-02-01,MUG,2,12,19%,DHL,,,\n")], own: mapping);
 
         Assert.Equal("2400||", Ingest(history, "total.amount tax shipping"));
         Assert.Contains(
@@ -73,7 +85,8 @@ public sealed class OptionalFieldTests : IDisposable
     {
         var stored = ""","properties":{"order_id":"1","products":[{"product_id":"MUG","price":12,"quantity":2}]}}"""u8;
 
-        var order = Assert.Single(_files.Read(List).Events);
+        var history = _files.Read("Order ID,Date,SKU,Quantity,Price,utm_source\n1,2026-02-01,MUG,2,12,news\n");
+        var order = Assert.Single(history.Events);
 
         Assert.Equal(("orders-1", EventJson.ComputeHash(stored)), (order.Id, order.Content));
     }

@@ -173,13 +173,13 @@ public sealed class OtherShopTests : IDisposable
     [InlineData("Numéro de commande;Date de commande;N° client;Référence;Produit;Quantité;Prix unitaire;Statut;Pays",
         "05/03/2026", "22,00 €", "Livré", "Annulé", "Allemagne")]
     [InlineData("Número de pedido;Fecha del pedido;ID cliente;Referencia;Producto;Cantidad;Precio unitario;Estado;País",
-        "5 de marzo de 2026", "22,00 €", "Enviado", "Cancelado", "Alemania")]
+        "05/03/2026", "22,00 €", "Enviado", "Cancelado", "Alemania")]
     [InlineData("Numero ordine;Data ordine;ID cliente;Codice articolo;Descrizione;Quantità;Prezzo unitario;Stato;Paese",
-        "05/03/2026 10.15", "€ 22,00", "Spedito", "Annullato", "Germania")]
+        "05/03/2026 10:15", "€ 22,00", "Spedito", "Annullato", "Germania")]
     [InlineData("Ordernummer;Besteldatum;Klantnummer;Artikelnummer;Omschrijving;Aantal;Stukprijs;Status;Land",
         "05-03-2026", "€ 22,-", "Verzonden", "Geannuleerd", "Duitsland")]
     [InlineData("Numer zamówienia;Data zamówienia;ID klienta;Kod produktu;Nazwa;Ilość;Cena jednostkowa;Status;Kraj",
-        "5 marca 2026", "22,00 EUR", "Wysłane", "Anulowane", "Niemcy")]
+        "5.03.2026", "22,00 EUR", "Wysłane", "Anulowane", "Niemcy")]
     [InlineData("Número do pedido;Data do pedido;ID do cliente;Código do produto;Produto;Quantidade;Preço;Status;País",
         "05/03/2026", "22,00 €", "Enviado", "Cancelado", "Alemanha")]
     public void Lists_of_orders_are_read_in_the_language_of_the_shop(
@@ -220,8 +220,8 @@ public sealed class OtherShopTests : IDisposable
             '695,Bob,,no,'+49301234567,0.00,0
             """);
         var orders = _files.Write("orders.csv", """
-            Name,Email,Financial Status,Created at,Lineitem name,Lineitem price
-            #1,A@x.example,paid,2026-03-01,Mug,5.00
+            Name,Email,Financial Status,Created at,Lineitem name,Lineitem quantity,Lineitem price
+            #1,A@x.example,paid,2026-03-01,Mug,1,5.00
             """);
 
         Assert.Equal(

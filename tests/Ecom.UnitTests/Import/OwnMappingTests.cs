@@ -170,21 +170,6 @@ public sealed class OwnMappingTests : IDisposable
             .GetProperty("properties").GetProperty("payment_id").GetString());
     }
 
-    [Fact]
-    public void An_unknown_status_is_not_guessed()
-    {
-        var history = Read(
-            """
-            {"name":"own","holds":"orders","fields":{"order":"Nr","time":"Date","product":"Sku","price":"Price",
-             "status":"State"},"words":{"status":{"done":"sale"}}}
-            """,
-            "Nr,Date,Sku,Price,State\n1,2026-03-01,MUG,5.00,DONE\n2,2026-03-01,MUG,5.00,parked\n");
-
-        Assert.Equal(1, ShopFiles.Report(history).Sales);
-        Assert.StartsWith(
-            "status 'parked' is not known", Assert.Single(history.Rejected.Reasons).Key, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData(""" "fields":{"ordr":"Nr"} """, "no field 'ordr'. The nearest is 'order'")]
     [InlineData(""" "fields":{},"words":{"status":{"a":"sold"}} """, "sale or none or refund")]

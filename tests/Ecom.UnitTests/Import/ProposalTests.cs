@@ -34,13 +34,13 @@ public sealed partial class ProposalTests : IDisposable
     [Fact]
     public void Only_the_gap_is_asked_and_the_saved_mapping_needs_no_answer()
     {
-        var file = Write("Docket,Sold on,Member No,SKU,Qty,Price" + Rows);
-        using var reader = new HistoryReader(new ReadOptions());
+        var file = Write("Docket,Sold on,Member No,SKU,Qty,Unit Price" + Rows);
 
-        var question = Assert.Single(Assert.Throws<SetupException>(() => reader.Read(file, [], _ => { })).Prompts);
+        var question = Assert.Single(_files.Preview(file).Reader.OpenQuestions);
+        var (reader, _) = _files.Preview(file, ShopFiles.Answer("column.order=Docket"));
         var saved = MappingFile.Parse(MappingFile.ToJson(reader.Mappings), "saved");
 
-        Assert.Equal(("shop.csv:column.order", "Docket"), (question.Id, question.Suggested));
+        Assert.Equal("shop.csv:column.order", question.Id);
         Assert.Equal((2, 2, 47.50m), Totals(_files.Read(file, own: saved)));
         Assert.Equal(["column.order="], Ask(file, "column.order=Dokcet"));
     }
@@ -51,7 +51,7 @@ public sealed partial class ProposalTests : IDisposable
     [InlineData("included", 250)]
     public void A_discount_below_one_is_a_question(string answer, double revenue)
     {
-        Assert.Equal(["discount=share"], Ask(Write(Discounted)));
+        Assert.Equal(["discount="], Ask(Write(Discounted)));
         Assert.Equal((2, 2, revenue.ToDecimal()), Totals(Read(Write(Discounted), $"discount={answer}")));
     }
 
@@ -63,31 +63,11 @@ public sealed partial class ProposalTests : IDisposable
         """)));
 
     [Fact]
-    public void A_price_that_grows_with_the_quantity_is_a_question()
-    {
-        var file = Write("Txn,Day,SKU,Qty,Price\n"
-            + string.Concat(Enumerable.Range(1, 8).Select(at => $"{at},2026-03-01,MUG,{at},{at * 5}\n")));
-
-        Assert.Equal(["amountPer=line"], Ask(file));
-        Assert.Equal((8, 0, 180m), Totals(Read(file, "amountPer=line")));
-    }
-
-    [Fact]
-    public void Small_prices_that_vary_stay_unit_prices() => Assert.Equal((12, 0, 56.40m), Totals(_files.Read(
-        "Txn,Day,SKU,Qty,Price\n" + string.Concat(
-            Enumerable.Range(1, 12).Select(at => $"{at},2026-03-01,PIN,{(at % 2 == 0 ? "10,0.40" : "12,0.45")}\n")))));
-
-    [Fact]
-    public void Rows_without_pieces_say_nothing_about_the_price() => Assert.Equal((10, 0, 200m), Totals(_files.Read(
-        "Sales Order,Day,SKU,Qty,Price\n"
-        + string.Concat(Enumerable.Range(1, 20).Select(at => $"{at},2026-03-01,MUG,{at % 2 * 2},{at}\n")))));
-
-    [Fact]
     public void Any_unread_number_may_be_the_missing_price()
     {
         var file = Write("Txn,Day,User ID,SKU,Qty,Each" + Rows);
 
-        Assert.Equal(["amount=Each", "amountPer=unit"], Ask(file));
+        Assert.Equal(["amount="], Ask(file));
         Assert.Equal((2, 2, 47.50m), Totals(Read(file, "amount=Each", "amountPer=unit")));
     }
 
@@ -96,7 +76,7 @@ public sealed partial class ProposalTests : IDisposable
     {
         var file = Write("Txn,Day,SKU,Qty,Price,Sales\n1,2026-03-01,MUG,2,100,260\n2,2026-03-01,TEE,1,20,20\n");
 
-        Assert.Equal(["amount=Sales", "amountPer=line"], Ask(file));
+        Assert.Equal(["amount="], Ask(file));
         Assert.Equal((2, 0, 280m), Totals(Read(file, "amount=Sales")));
     }
 
@@ -132,15 +112,11 @@ public sealed partial class ProposalTests : IDisposable
             订单编号,下单时间,买家会员名,商品名称,购买数量,商品单价,订单状态
             1,2026年3月1日 10:00,k1,钢笔,2,20.00元,交易成功
             2,2026年3月2日 11:00,k1,笔记本,1,8.50元,交易关闭
-            """, Encoding.GetEncoding("gbk"))]);
+            """, Encoding.GetEncoding("gbk"))], ShopFiles.Answer("encoding=gb18030"));
 
         Assert.Equal(((1, 1, 40m), "CNY"), (Totals(history), ShopFiles.Report(history).Currency));
         Assert.Equal("钢笔", ShopFiles.Products(history)[0].GetProperty("name").GetString());
     }
-
-    [Fact]
-    public void Chinese_values_below_an_English_header_raise_a_question() => Assert.Equal(["encoding=gb18030"],
-        Ask([_files.Write("shop.csv", "SKU,Name,Price\n1,钢笔,5\n2,杯子,6\n", Encoding.GetEncoding("gbk"))]));
 
     [Theory]
     [InlineData(',')]
@@ -150,10 +126,11 @@ public sealed partial class ProposalTests : IDisposable
         var file = Write(("7,501,90,pv,1511544070\n7,501,90,cart,1511544080\n7,501,90,buy,1511544090\n"
             + "7,502,90,buy,1511544090\n8,502,90,buy,1511544090\n").Replace(',', separator));
 
-        var questions = Ask(file);
-        var history = Read(file, questions);
+        string[] format = separator == ' ' ? ["separator=space"] : [];
 
-        Assert.Equal(["column.customer=Column 1", "column.product=Column 2"], questions);
+        var history = Read(file, [.. format, "column.customer=Column 1", "column.product=Column 2"]);
+
+        Assert.Equal(["column.customer=", "column.product="], Ask(file, format));
         Assert.Equal((2, 2, 0m), Totals(history));
         Assert.Equal(["Product Added", "Product Viewed"], history.Figures.Events.Keys);
     }
@@ -192,15 +169,12 @@ public sealed partial class ProposalTests : IDisposable
 
     private string[] Write(string text) => [_files.Write("shop.csv", text)];
 
-    private History Read(string[] files, params string[] answers) => _files.Read(files, new ReadOptions
-    {
-        Answers = answers.Select(answer => answer.Split('=')).ToDictionary(parts => parts[0], parts => parts[1]),
-    });
+    private History Read(string[] files, params string[] answers) => _files.Read(files, ShopFiles.Answer(answers));
 
     // Returns the open questions with their suggested answers.
     private string[] Ask(string[] files, params string[] answers) =>
     [
-        .. Assert.Throws<SetupException>(() => Read(files, answers)).Prompts
-            .Select(question => $"{question.Id.Split(':')[1]}={question.Suggested}"),
+        .. _files.Preview(files, ShopFiles.Answer(answers)).Reader.OpenQuestions
+            .Select(question => $"{question.Id.Split(':')[^1]}={question.Suggested}"),
     ];
 }

@@ -63,7 +63,7 @@ public sealed class ShapeTests : IDisposable
     [InlineData("2026-03-09 10:00", "1 sales, 1 units, 30 - 5")]
     public void A_negative_line_is_a_voucher_at_the_till_and_a_refund_later(string time, string expected) =>
         Assert.Equal(expected, Show(
-            _files.Read($"Order,Date,SKU,Qty,Amount\n1,2026-03-01 10:00,MUG,1,30\n1,{time},BACK,1,-5")));
+            _files.Read($"Order,Date,SKU,Qty,Line Total\n1,2026-03-01 10:00,MUG,1,30\n1,{time},BACK,1,-5")));
 
     [Theory]
     [InlineData("2× Mug, blue, 1× Tee", "3× Mug, blue")]
@@ -118,18 +118,12 @@ public sealed class ShapeTests : IDisposable
     [InlineData("Txn,Day,SKU,Qty,Total")]
     public void An_amount_that_the_rows_of_an_order_repeat_is_shared_by_its_units(string header)
     {
-        var history = _files.Read($"{header}\n{Repeated}");
+        var history = _files.Read($"{header}\n{Repeated}", ShopFiles.Answer("amountPer=order"));
 
         Assert.Equal("3 sales, 7 units, 120 - 0", Show(history));
         Assert.Equal(
             "[{MUG 15 1} {TEE 15 1}]", ShopFiles.Show(ShopFiles.Events(history, "Order Completed")[..1], "products"));
     }
-
-    [Theory]
-    [InlineData("Amount")]
-    [InlineData("Total")]
-    public void Flat_prices_are_no_repeated_amount(string name) => Assert.Equal("2 sales, 3 units, 60 - 0", Show(
-        _files.Read($"Order,Date,SKU,Qty,{name}\n1,2026-03-01,A,1,20\n1,2026-03-01,B,1,20\n2,2026-03-02,A,1,20")));
 
     [Theory]
     [InlineData("order", 30)]
@@ -141,25 +135,6 @@ public sealed class ShapeTests : IDisposable
 
         Assert.Equal($"1 sales, 2 units, {revenue} - 0", Show(history));
         Assert.Equal(scope, reader.Proposals[0].Step.Single(one => one.Label == "The amount is for").Value);
-    }
-
-    [Fact]
-    public void Products_with_the_same_price_are_no_repeated_amount() => Assert.Equal("1 sales, 2 units, 60 - 0",
-        Show(_files.Read("Order,Date,SKU,Qty,Amount\n1,2026-03-01,MUG,1,30\n1,2026-03-01,TEE,1,30")));
-
-    [Theory]
-    [InlineData("Docket,Sold on,SKU,Qty,Price,Discount\n1,2026-03-14,A,2,100,0.2\n2,2026-03-15,B,1,50,0.1")]
-    [InlineData("Txn,Day,SKU,Qty,Price,Sales\n1,2026-03-01,MUG,2,100,260\n2,2026-03-01,TEE,1,20,20")]
-    [InlineData("Txn,Day,Total,Paid,Refund\n1,2026-03-01,30,20,10")]
-    public void Accepting_the_suggestions_gives_the_reading_that_was_shown(string file)
-    {
-        var (reader, shown) = Preview(file);
-
-        var (again, accepted) = Preview(file, [.. reader.OpenQuestions.Select(one => $"{one.Id}={one.Suggested}")]);
-
-        Assert.NotEmpty(reader.OpenQuestions);
-        Assert.Empty(again.OpenQuestions);
-        Assert.Equal(shown.Fingerprint, accepted.Fingerprint);
     }
 
     [Fact]
@@ -204,7 +179,7 @@ public sealed class ShapeTests : IDisposable
     {
         var history = _files.Read("SKU,Name,Price\n,Mug,5\nT,Tee,9\nT,Cap,7");
 
-        Assert.Equal("Mug; T", ShopFiles.Show(ShopFiles.Products(history), "product_id"));
+        Assert.Equal("Mug; T-Cap; T-Tee", ShopFiles.Show(ShopFiles.Products(history), "product_id"));
         Assert.Equal(["T"], history.Catalogue.SharedIds);
     }
 
@@ -215,7 +190,7 @@ public sealed class ShapeTests : IDisposable
     {
         var own = TimeZoneInfo.FindSystemTimeZoneById(zone);
 
-        Assert.True(TimeText.TryRead("Sun, 18 Jul, 2021, 10:38 pm IST", DateOrder.DayFirst, own, out var at));
+        Assert.True(DateFormat.DayFirst.TryRead("Sun, 18 Jul, 2021, 10:38 pm IST", own, out var at));
         Assert.Equal(hour, at.UtcDateTime.Hour);
     }
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
+using Ecom.Import.Tables;
 
 namespace Ecom.UnitTests.Import;
 
@@ -44,18 +45,54 @@ internal sealed class ShopFiles : IDisposable
     /// <summary>Reads one file, given by its text.</summary>
     public History Read(string text, ReadOptions? choice = null) => Read([Write("shop.csv", text)], choice);
 
+    /// <summary>
+    /// Reads files as their owner does who takes prices as those of one unit, and needs no further column.
+    /// </summary>
+    /// <exception cref="SetupException">Other questions are open.</exception>
     public History Read(
+        IReadOnlyList<string> paths, ReadOptions? choice = null, IReadOnlyList<Mapping>? own = null,
+        TimeSpan shift = default)
+    {
+        var (reader, history) = Preview(paths, choice, own, shift);
+        var open = reader.OpenQuestions.Except(history.Proof?.Warnings ?? []).ToArray();
+        var usual = open.Select(one => (one.Id, Answer: one.Id.Split(':')[^1] switch
+        {
+            "amountPer" =>
+                reader.Proposals.SelectMany(table => table.Step).First(step => step.AnswerId == one.Id).Value,
+            "unread" or "column.status" => "none",
+            _ => null,
+        })).Where(one => one.Answer is not null && choice?.Answers.ContainsKey(one.Id) != true).ToDictionary();
+        if (usual.Count > 0)
+        {
+            choice ??= new ReadOptions();
+            return Read(paths, choice with { Answers = choice.Answers.Concat(usual!).ToDictionary() }, own, shift);
+        }
+
+        if (open is not [])
+        {
+            reader.RequireAnswers();
+        }
+
+        return history;
+    }
+
+    /// <summary>Reads files with exactly the given answers.</summary>
+    public (HistoryReader Reader, History History) Preview(
         IReadOnlyList<string> paths, ReadOptions? choice = null, IReadOnlyList<Mapping>? own = null,
         TimeSpan shift = default)
     {
         var reader = new HistoryReader(choice ?? new ReadOptions());
         _open.Add(reader);
-        reader.Read(paths, own ?? [], _ => { });
-        reader.ResolveFormats();
-        var history = reader.Build(shift, Now);
+        var history = reader.Preview([.. paths.Select(ByteSource.FromFile)], own ?? [], _ => { }, () => shift, Now);
         _open.Add(history);
-        return history;
+        return (reader, history);
     }
+
+    /// <summary>Returns options with answers such as "dates=day-first".</summary>
+    public static ReadOptions Answer(params IEnumerable<string> answers) => new()
+    {
+        Answers = answers.Select(answer => answer.Split('=')).ToDictionary(parts => parts[0], parts => parts[1]),
+    };
 
     public static JsonElement[] Events(History history) =>
         [.. history.Events.Select(item => JsonElement.Parse(item.Json.Span))];

@@ -3,14 +3,15 @@ using Ecom.Import.Tables;
 
 namespace Ecom.UnitTests.Import;
 
-/// <summary>The encoding of a text is detected or requested from the user. Text is never decoded incorrectly.</summary>
+/// <summary>
+/// The encoding of a text is UTF-8, marked or chosen by the owner. Text is never decoded incorrectly.
+/// </summary>
 public sealed class TextEncodingTests
 {
     [Theory]
     [InlineData("name,price\nCafetière à piston,12\nBøf Müller,8\n", "utf-8", "UTF-8")]
     [InlineData("name,price\nCafetière à piston,12\nBøf Müller,8\n", "utf-16", "UTF-16")]
-    [InlineData("name,price\nCafetière “à piston” – 5 €,12\nBøf Müller,8\n", "windows-1252", "cp1252")]
-    public void Western_text_is_read_as_it_was_saved(string text, string saved, string name)
+    public void Unicode_is_read_as_it_was_saved(string text, string saved, string name)
     {
         var source = Saved(text, saved);
 
@@ -21,16 +22,18 @@ public sealed class TextEncodingTests
     }
 
     [Theory]
-    [InlineData("name,price\nボールペン,12\nノート,8\n", "shift_jis")]
-    [InlineData("name,price\nカメ 表,12\nタイヤ,8\n", "shift_jis")]
-    [InlineData("name,price\nРучка,12\nБлокнот,8\n", "windows-1251")]
-    [InlineData("name,price\n钢笔,12\n笔记本,8\n", "gb18030")]
-    public void Other_text_needs_an_explicit_encoding(string text, string saved)
+    [InlineData("Cafetière", "windows-1252")]
+    [InlineData("Żółty", "windows-1250")]
+    [InlineData("ボールペン", "shift_jis")]
+    [InlineData("Ручка", "windows-1251")]
+    [InlineData("钢笔", "gb18030")]
+    public void Other_text_is_shown_in_each_encoding_for_the_owner_to_choose(string name, string saved)
     {
+        var text = $"name,price\n{name},12\n";
         var source = Saved(text, saved);
 
-        Assert.Contains("--encoding", Assert.Throws<SetupException>(() => TextEncoding.Resolve(source)).Message);
-
+        var question = Assert.Single(Assert.Throws<SetupException>(() => TextEncoding.Resolve(source)).Prompts);
+        Assert.Contains(name, question.Labels[saved]);
         using var reader = TextEncoding.Resolve(source, saved).Read(source);
         Assert.Equal(text, reader.ReadToEnd());
     }

@@ -40,7 +40,7 @@ public sealed class VendorExportTests : IDisposable
     {
         var history = _files.Read(Listing + $"cup,Cup,,CUP,5,active\n{handle},Copy,,CUP,6,draft");
 
-        Assert.Equal("Cup 5 True", Show(Products(history), "name price active"));
+        Assert.Equal("CUP Cup 5 True; CUP-Copy Copy 6 False", Show(Products(history), "product_id name price active"));
         Assert.Equal(["CUP"], history.Catalogue.SharedIds);
     }
 

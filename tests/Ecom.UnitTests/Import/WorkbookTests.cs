@@ -86,7 +86,7 @@ public sealed class WorkbookTests : IDisposable
         }
 
         var before = GC.GetAllocatedBytesForCurrentThread();
-        Assert.Equal(3, TableFile.Open(path).Count);
+        Assert.Equal(3, TableFile.Open(ByteSource.FromFile(path)).Count);
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, Size / 4);
         Assert.Throws<SetupException>(() => TableFile.Open(ByteSource.FromFile(path) with { MaxUnpackedBytes = Size }));
     }
@@ -100,7 +100,7 @@ public sealed class WorkbookTests : IDisposable
     {
         var path = Write(("A", [Header, $"</t></is></c>{xml}<c t='inlineStr'><is><t>x"]));
 
-        var error = Assert.Throws<SetupException>(() => TableFile.Open(path));
+        var error = Assert.Throws<SetupException>(() => TableFile.Open(ByteSource.FromFile(path)));
 
         Assert.Contains(reason, error.Message, StringComparison.Ordinal);
     }

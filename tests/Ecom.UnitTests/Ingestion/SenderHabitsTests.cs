@@ -40,6 +40,7 @@ public sealed class SenderHabitsTests
     [InlineData("1,234.50", 123450)]
     [InlineData("1.234,50", 123450)]
     [InlineData("12,5", 1250)]
+    [InlineData("1.250", 125)]
     public void Formatted_amounts_are_accepted_if_unambiguous(string price, long minor) => Assert.Equal(
         minor, Read.Message<OrderPlaced>(Read.Track(
             "Order Completed", new { order_id = "o1", products = new[] { new { sku = "MUG", price } } })).Total.Amount);
@@ -47,6 +48,7 @@ public sealed class SenderHabitsTests
     [Theory]
     [InlineData("1,250")]
     [InlineData("1,2,3.4")]
+    [InlineData("$5")]
     [InlineData("ten")]
     public void Other_texts_are_not_amounts(string price) => Read.Rejected(
         Read.Track("Product Added", new { sku = "MUG", quantity = price }), "not_a_number", "$.properties.quantity");

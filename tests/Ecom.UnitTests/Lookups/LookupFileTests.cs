@@ -13,6 +13,7 @@ using Ecom.Shops;
 using Ecom.Shops.Lookups;
 using Ecom.Testing;
 using Ecom.UnitTests.Ingestion;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Options;
 using static Ecom.Shops.Lookups.PaymentLookups;
 
@@ -70,7 +71,17 @@ public sealed class LookupFileTests
         await RejectAsync(IpCountries, _database[..^20], "its end is missing");
         await RejectAsync(IpCountries, [0xFF, 0xFF, 0xFF, .. _database[3..]], "The database is damaged");
         await RejectAsync(IpCountries, MaxMindFile.Write(("192.0.2.0/24", """{"asn":"1"}""")), "has no countries");
-        await RejectAsync(CardRanges, _database, "not text");
+    }
+
+    [Fact]
+    public async Task A_file_that_is_not_unicode_needs_its_charset()
+    {
+        var file = Encoding.Latin1.GetBytes("müll.example");
+
+        await Assert.ThrowsAsync<BadHttpRequestException>(() => LoadAsync(DisposableDomains, file));
+        await LoadAsync(DisposableDomains, file, "windows-1252");
+
+        Assert.True(_lookups.IsDisposable("xn--mll-hoa.example"));
     }
 
     [Theory]
@@ -99,7 +110,8 @@ public sealed class LookupFileTests
     public async Task A_disposable_domain_includes_its_subdomains()
     {
         Assert.Null(_lookups.IsDisposable("trash.example"));
-        await LoadAsync(DisposableDomains, "# List\r\nDomain\r\n*.Trash.example # old\r\nmüll.example"u8.ToArray());
+        await LoadAsync(
+            DisposableDomains, "# A; b, c\r\nDomain\r\n*.Trash.example # old\r\nmüll.example"u8.ToArray());
 
         string[] domains = ["trash.example", "a.b.trash.example", "xn--mll-hoa.example", "nottrash.example"];
         Assert.Equal([true, true, true, false], domains.Select(_lookups.IsDisposable));
@@ -115,9 +127,9 @@ public sealed class LookupFileTests
     [InlineData(CardRanges, "bin,funding\n411111,gold", "Line 2: \"gold\" is not credit")]
     [InlineData(CardRanges, "bin,country\n42-41,GB", "Line 2: the range must run")]
     [InlineData(CardRanges, "bin,country\n41,GB\n41,DE", "Line 3: line 2 has the same range")]
-    [InlineData(CardRanges, "bin,country,bank\n41,GB,\"A\n42,DE,B\n", "Line 2: a quotation mark")]
+    [InlineData(CardRanges, "bin,country,bank\n41,GB,\"A\n42,DE,B\n", "Line 2 opens a quote")]
     [InlineData(DisposableDomains, "trash.example\ncom", "Line 2 is not a domain")]
-    [InlineData(DisposableDomains, "<html>Not found</html>", "Line 1 is not a domain")]
+    [InlineData(DisposableDomains, "<html>Not found</html>", "is a web page")]
     [InlineData(DisposableDomains, "id,domain\n1,trash.example\n2,com", "Line 3 is not a domain")]
     [InlineData(CardRanges, "bin,country\n41,GB\n#REF!,DE", "Line 3: \"#REF!\" is not a prefix")]
     [InlineData(IpProxies, "bin,country\n41,GB", "not a MaxMind database")]
@@ -178,10 +190,10 @@ public sealed class LookupFileTests
         (await Assert.ThrowsAsync<InvalidDataException>(() => LoadAsync(name, bytes))).Message,
         StringComparison.Ordinal);
 
-    private async Task<CompiledFile> LoadAsync(string name, byte[] bytes)
+    private async Task<CompiledFile> LoadAsync(string name, byte[] bytes, string? charset = null)
     {
         using var compiler = new LookupCompiler();
-        var file = await compiler.CompileAsync(name, new MemoryStream(bytes), null, default);
+        var file = await compiler.CompileAsync(name, new MemoryStream(bytes), null, new(charset), default);
         _versions[name] = GetVersion(file.Table);
         await _lookups.UpdateAsync(_versions, (_, _) => Task.FromResult<byte[]?>(file.Table));
         return file;

@@ -18,9 +18,9 @@ internal static class FeatureColumns
         var numeric = fields.FindAll(field => IsNumber(field, '.', out _) || IsNumber(field, ',', out _));
         if (fields.Count - numeric.Count < MaxTypoShare * fields.Count)
         {
-            var formats = new FormatDetector();
-            numeric.ForEach(field => formats.ObserveNumber(field));
-            var point = formats.GetDecimalSeparator(table);
+            var formats = new NumberReadings();
+            numeric.ForEach(field => formats.Observe(field));
+            var point = formats.GetPoint(table);
             float[] numbers = [.. fields.Select((field, row) => IsNumber(field, point, out var number) ? number
                 : throw new SetupException($"{table.Name} row {row + 1}: '{name}' is '{field}', and a "
                     + "number in nearly all other rows. Correct it, or leave the column out with --drop."))];
@@ -49,9 +49,7 @@ internal static class FeatureColumns
         }
 
         // "SKU123" is text, even though it looks like an amount with a currency code.
-        var isNumber = NumberText.TryReadDouble(field, point, out var number)
-            && !NumberText.FindUnit(field).ContainsAnyInRange('A', 'z');
-        value = (float)number;
-        return isNumber && float.IsFinite(value);
+        value = (float)(DataFormats.ReadDouble(field, point) ?? double.NaN);
+        return float.IsFinite(value) && !NumberText.FindUnit(field).ContainsAnyInRange('A', 'z');
     }
 }

@@ -20,7 +20,7 @@ internal static class LabelledFile
     /// </exception>
     public static LabelledRows Read(FileInfo file, LabelChoice choice)
     {
-        var table = TableFile.Open(file.FullName)[0];
+        var table = TableFile.Open(ByteSource.FromFile(file.FullName))[0];
         var (header, rows) = ReadRows(file, table);
         var label = FindColumn(choice.Label);
         int[] dropped = [label, .. choice.Drop.Select(FindColumn)];

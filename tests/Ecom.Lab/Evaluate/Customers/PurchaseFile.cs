@@ -18,21 +18,19 @@ internal static class PurchaseFile
     /// </exception>
     public static List<Purchase> Read(FileInfo file)
     {
-        var (table, first) = Open(file);
+        var first = ReadFirst(file);
         var purchases = IsRetail(file)
             ? ReadRetail(file)
-            : ReadRows(table, first.Any(field => field.Any(char.IsAsciiDigit)) ? [] : first);
+            : ReadRows(file, first.Any(field => field.Any(char.IsAsciiDigit)) ? [] : first);
         return purchases.Count > 0 ? purchases : throw Empty(file);
     }
 
     public static bool IsRetail(FileInfo file) =>
-        Open(file).First.Any(field => field.Contains("Invoice", StringComparison.OrdinalIgnoreCase));
+        ReadFirst(file).Any(field => field.Contains("Invoice", StringComparison.OrdinalIgnoreCase));
 
-    private static (Table Table, string[] First) Open(FileInfo file)
-    {
-        var table = file is { Exists: true, Length: 0 } ? throw Empty(file) : TableFile.Open(file.FullName)[0];
-        return (table, FieldRows.Read(table).FirstOrDefault().Fields ?? throw Empty(file));
-    }
+    private static string[] ReadFirst(FileInfo file) =>
+        (file is { Exists: true, Length: 0 } ? null : FieldRows.Read(file.FullName).FirstOrDefault().Fields)
+        ?? throw Empty(file);
 
     private static List<Purchase> ReadRetail(FileInfo file) =>
     [
@@ -42,28 +40,28 @@ internal static class PurchaseFile
                 line.CustomerId, DateOnly.FromDateTime(line.InvoiceDate), (double)(line.Quantity * line.UnitPrice))),
     ];
 
-    private static List<Purchase> ReadRows(Table table, string[] header)
+    private static List<Purchase> ReadRows(FileInfo file, string[] header)
     {
         var (customer, date, amount) =
             (Named(header, "customer") ?? 0, Named(header, "date") ?? ^3, Named(header, "value") ?? ^1);
         var min = Math.Max(MinFields, header.Length);
-        var rows = FieldRows.Read(table).Skip(header.Length > 0 ? 1 : 0).ToList();
-        var formats = new FormatDetector();
+        var rows = FieldRows.Read(file.FullName).Skip(header.Length > 0 ? 1 : 0).ToList();
+        var (times, numbers) = (new DateReadings(), new NumberReadings());
         foreach (var (_, fields) in rows.Where(row => row.Fields.Length >= min))
         {
-            formats.ObserveTime(fields[date]);
-            formats.ObserveNumber(fields[amount]);
+            times.Observe(fields[date]);
+            numbers.Observe(fields[amount]);
         }
 
-        var (point, dates) = (formats.GetDecimalSeparator(table), formats.GetDateOrder(table.Name));
+        var (point, dates) = (numbers.GetPoint(file.Name), times.GetFormat(file.Name));
         return [.. rows.Select(row => ToPurchase(row.Line, row.Fields))];
 
         Purchase ToPurchase(int line, string[] fields) =>
             fields.Length >= min && fields[customer].Length > 0
-            && TimeText.TryRead(fields[date], dates, TimeZoneInfo.Utc, out var at)
-            && NumberText.TryReadDouble(fields[amount], point, out var value) && value >= 0
+            && dates.TryRead(fields[date], TimeZoneInfo.Utc, out var at)
+            && DataFormats.ReadDouble(fields[amount], point) is >= 0 and var value
                 ? new Purchase(fields[customer], DateOnly.FromDateTime(at.UtcDateTime), value)
-                : throw new SetupException($"{table.Name} line {line}: 'customer date number value' is needed, "
+                : throw new SetupException($"{file.Name} line {line}: 'customer date number value' is needed, "
                     + $"such as '00001 19970101 1 11.77'; this is '{string.Join(' ', fields)}'.");
     }
 

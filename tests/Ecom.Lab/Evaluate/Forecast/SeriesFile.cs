@@ -62,21 +62,21 @@ internal static class SeriesFile
     {
         string[] names = [.. texts, .. numbers];
         var lines = new List<(int Line, string[] Fields)>();
-        var formats = new FormatDetector();
+        var formats = new NumberReadings();
         using var rows = NamedColumns.Open(file.FullName, names);
         while (rows.Read())
         {
             lines.Add((rows.Line, [.. names.Select((_, column) => rows[column].ToString())]));
-            Array.ForEach(lines[^1].Fields[texts.Length..], field => formats.ObserveNumber(field));
+            Array.ForEach(lines[^1].Fields[texts.Length..], field => formats.Observe(field));
         }
 
-        var point = lines.Count > 0 ? formats.GetDecimalSeparator(rows.Table) : throw new SetupException(
+        var point = lines.Count > 0 ? formats.GetPoint(rows.Table) : throw new SetupException(
             $"{file.Name}: the first line must name the columns {string.Join(", ", names)}, with lines below.");
         return lines.ConvertAll(row => (row.Line, row.Fields[..texts.Length],
             Array.ConvertAll(row.Fields[texts.Length..], field => Number(row.Line, field))));
 
-        double Number(int line, string text) => NumberText.TryReadDouble(text, point, out var value)
-            ? value : throw new SetupException($"{file.Name} line {line}: '{text}' is not a number.");
+        double Number(int line, string text) => DataFormats.ReadDouble(text, point)
+            ?? throw new SetupException($"{file.Name} line {line}: '{text}' is not a number.");
     }
 
     private static int ToInteger(FileInfo file, int line, double periods) =>

@@ -35,7 +35,7 @@ internal sealed class FraudEvaluation(FraudOptions options, Action<string> repor
     public EvaluationResult Run()
     {
         var meter = new Meter();
-        var file = TransactionFile.Read(options.Transactions, report);
+        var file = TransactionFile.Read(options.Transactions);
         report($"{file.Count:N0} payments read in {meter.WallSeconds:F1} s");
         var weeks = GetWeeks(file);
         meter = new Meter();

@@ -14,7 +14,7 @@ internal static class OnlineEvaluation
     public static async Task<bool> RunAsync(
         FraudOptions options, Action<string> report, CancellationToken cancellation)
     {
-        var file = TransactionFile.Read(options.Transactions, report);
+        var file = TransactionFile.Read(options.Transactions);
         var evaluation = new FraudEvaluation(options, report, cancellation);
         var model = evaluation.FitDefault(file);
         await using var redis = await TransientRedis.StartAsync(report, cancellation);

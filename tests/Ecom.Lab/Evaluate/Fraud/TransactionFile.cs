@@ -49,16 +49,14 @@ internal sealed record TransactionFile
     }
 
     /// <summary>Reads a table whose header names the columns, in any order.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="report">Receives the assumptions made about ambiguous formats.</param>
     /// <exception cref="SetupException">
     /// The file is missing or invalid. The message names the file and line.
     /// </exception>
-    public static TransactionFile Read(string path, Action<string>? report = null)
+    public static TransactionFile Read(string path)
     {
         var (customers, terminals) = (new IdIndex(), new IdIndex());
         var rows = new List<(long AtMs, int Customer, int Terminal, long Amount, bool IsFraud)>();
-        var formats = PaymentFormats.Find(path, _columns, time: 0, amount: 3, report);
+        var (dates, point) = FindFormats(path);
         using var file = NamedColumns.Open(path, _columns);
         while (file.Read())
         {
@@ -77,18 +75,30 @@ internal sealed record TransactionFile
             field.IsEmpty ? throw file.Error("an id is needed, this is ''") : field.ToString();
 
         long Time(ReadOnlySpan<char> field) =>
-            formats.TryReadTime(field, out var at) && at > DateTimeOffset.UnixEpoch
+            dates.TryRead(field, TimeZoneInfo.Utc, out var at) && at > DateTimeOffset.UnixEpoch
                 ? at.ToUnixTimeMilliseconds()
                 : throw file.Error($"a time is '2018-04-01 00:00:31' and after 1970, this is '{field}'");
 
         long Amount(ReadOnlySpan<char> field) =>
-            NumberText.TryRead(field, formats.DecimalSeparator, out var amount)
-            && amount is >= 0 and <= 1_000_000_000_000
+            NumberText.Read(field, point) is >= 0 and <= 1_000_000_000_000 and var amount
                 ? (long)decimal.Round(amount * 100)
                 : throw file.Error($"an amount is a number from 0 to 1e12, this is '{field}'");
 
         bool Truth(ReadOnlySpan<char> field) => field is "0" or "1"
             ? field is "1" : throw file.Error($"fraud is 0 or 1, this is '{field}'");
+    }
+
+    private static (DateFormat Dates, char Point) FindFormats(string path)
+    {
+        var (dates, numbers) = (new DateReadings(), new NumberReadings());
+        using var file = NamedColumns.Open(path, _columns);
+        while (file.Read())
+        {
+            dates.Observe(file[0]);
+            numbers.Observe(file[3]);
+        }
+
+        return (dates.GetFormat(path), numbers.GetPoint(file.Table));
     }
 
     private static TransactionFile Ordered(

@@ -1,8 +1,10 @@
 using System.IO.Compression;
 using System.Text;
+using Ecom.Algorithms.Recommendation;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Customers;
 using Ecom.Lab.Evaluate.Forecast;
+using Ecom.Lab.Evaluate.Fraud;
 using Ecom.UnitTests.Import;
 
 namespace Ecom.UnitTests.Lab.Evaluate;
@@ -57,8 +59,30 @@ public sealed class LocalisedFileTests : IDisposable
     [Theory]
     [InlineData("anna;lamp;3,5\nben;lamp;4\n")]
     [InlineData("anna lamp 3,5\nben lamp 4\n")]
-    public void Ratings_may_have_a_decimal_comma(string text) =>
+    [InlineData("anna; lamp; 3.500\nben; lamp; 4\n")]
+    [InlineData("Lee, A::lamp::3.5\nLee, B::lamp::4\n")]
+    [InlineData("\"Lee, A\",7,3.5\n\"Lee, B\",7,4\n")]
+    [InlineData("1;7;3,5;0,25\n2;7;4,0;0,75\n")]
+    [InlineData("{\"user\":1,\"item\":7,\"rating\":3.5}\n{\"user\":2,\"item\":7,\"rating\":4}\n")]
+    public void Ratings_have_either_decimal_sign_and_no_thousands(string text) =>
         Assert.Equal([3.5f, 4], RatingsFile.Read(Write(text).FullName).Values);
+
+    [Theory]
+    [InlineData(';', "2018-04-01;c;t;1.250;0", "1.250 may be thousands")]
+    [InlineData(',', "04/01/2018,c,t,5,0", "may begin with day or month")]
+    [InlineData(',', "10:15,c,t,5,0", "a time is")]
+    public void Ambiguous_payments_are_not_guessed(char separator, string row, string why)
+    {
+        var file = Write("TX_DATETIME,CUSTOMER_ID,TERMINAL_ID,TX_AMOUNT,TX_FRAUD\n".Replace(',', separator) + row);
+
+        var refused = Assert.Throws<SetupException>(() => TransactionFile.Read(file.FullName));
+
+        Assert.Contains(why, refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_item_with_rating_in_its_name_is_not_a_header() => Assert.Equal(
+        4, InteractionFile.Read(Write("ann decorating-kit mug\nben mug lamp\n").FullName, new IdIndex(), new()).Count);
 
     [Fact]
     public void Features_may_have_thousands_and_codes_stay_texts()

@@ -43,7 +43,7 @@ public sealed class RatingsTests
     [InlineData("a b 4\n\na b Infinity\n", "line 3")]
     [InlineData("a b 4\na b\n", "line 2")]
     [InlineData("a b good\n", "line 1")]
-    [InlineData("", "no ratings")]
+    [InlineData("user item rating", "no ratings")]
     public void Bad_lines_are_rejected_with_their_number(string text, string expected)
     {
         var rejected = Assert.Throws<SetupException>(() => Read(Encoding.UTF8.GetBytes(text)));
