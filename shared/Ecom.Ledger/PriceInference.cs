@@ -67,7 +67,11 @@ internal sealed class PriceInference
     {
         var isAlsoLine = _order.Charges?.Any(charge => charge.Kind == LedgerKinds.Shipping) == true;
         var mayBeDiscounted = _order.Discount is null ? HasCoupon && !isAlsoLine : FitsWithShipping(due);
-        return mayBeDiscounted || !FitsWithoutShipping(due);
+
+        // A coupon that takes nothing off the goods has paid the shipping for which the total has no room.
+        var isWaived = _order.Discount?.Amount == 0 && HasCoupon
+            && _total - _tax >= due && _total < due + StatedShipping;
+        return mayBeDiscounted || !(isWaived || FitsWithoutShipping(due));
     }
 
     private bool InferInclusion(long due)
@@ -99,9 +103,12 @@ internal sealed class PriceInference
             return stated == LineDiscounts ? 0 : stated ?? unstated;
         }
 
-        // An unlisted charge, such as a tip, hides a part of the discount.
-        var hasFullPrices = LineDiscounts == 0 && _order.Lines.All(line => line.ListPrice is null);
-        if (shortfall > 0 && stated > shortfall && stated <= _listed && hasFullPrices)
+        // An unlisted charge, such as duties, hides the discount or a part of it. But some shops add the reductions
+        // of their prices to the discount.
+        var reductions = _order.Lines.Sum(line =>
+            Math.Max(0, line.ListPrice?.Amount - line.UnitPrice.Amount ?? 0) * line.Quantity);
+        var isInPrices = LineDiscounts > 0 || Matches(shortfall + reductions, stated ?? 0);
+        if (stated > shortfall && stated <= _listed && (shortfall > 0 || HasCoupon) && !isInPrices)
         {
             return stated.Value;
         }

@@ -89,10 +89,10 @@ internal sealed class OrderTotal(MoneyReader money)
             return null;
         }
 
-        // Shopify states free shipping as a discount that does not lower the subtotal.
-        var isFreeShipping = discount == Amount(properties, "shipping", currency.Code)
-            && Amount(properties, "subtotal", currency.Code) == lines.Amount;
-        return money.FromMinor(isFreeShipping ? 0 : discount, currency);
+        // Shopify's discount includes free shipping, which does not lower the subtotal.
+        var onGoods = lines.Amount - Amount(properties, "subtotal", currency.Code);
+        var hasFreeShipping = onGoods >= 0 && discount - onGoods == Amount(properties, "shipping", currency.Code);
+        return money.FromMinor(hasFreeShipping ? onGoods!.Value : discount, currency);
     }
 
     // Shipping without a stated tax has the highest rate of the lines.

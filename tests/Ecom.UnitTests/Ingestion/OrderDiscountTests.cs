@@ -12,6 +12,7 @@ public sealed class OrderDiscountTests
     [InlineData("-5", null, 500L)]
     [InlineData("5", 45, 500L)]
     [InlineData("5", 50, 0L)]
+    [InlineData("8", 47, 300L)]
     public void An_order_has_its_stated_discount_except_for_free_shipping(string? sent, int? subtotal, long? kept) =>
         Assert.Equal(kept, Read.Message<OrderPlaced>(Track(sent, subtotal)).Discount?.Amount);
 

@@ -30,6 +30,7 @@ public sealed class InferredLedgerTests
     [InlineData("equal to shipping", "GBP", 5_000, 0, 500, 4_500, 500, 500)]
     [InlineData("not stated", "GBP", 5_000, 0, null, 4_500, 500, 500)]
     [InlineData("free shipping", "GBP", 5_000, 0, 0, 5_000, 0, 0)]
+    [InlineData("free shipping and duties", "GBP", 5_200, 0, 0, 5_000, 0, 0)]
     [InlineData("with free shipping", "GBP", 4_000, 0, 1_000, 4_000, 1_000, 0)]
     [InlineData("already in the prices", "GBP", 5_500, 0, 500, 5_000, 0, 500)]
     [InlineData("tax added", "GBP", 4_200, 700, 2_000, 3_000, 2_000, 500)]
@@ -41,6 +42,20 @@ public sealed class InferredLedgerTests
         var order = Order(total, tax, 500, Line("coat", 5_000)) with { Discount = Amount(stated), Coupons = ["A"] };
 
         Assert.Equal((name, (net, discounts, shipping)), (name, Split(order, currency)));
+    }
+
+    [Theory]
+    [InlineData("duties below the discount", 9_500, 10_000, 8_500, 1_500)]
+    [InlineData("duties above the discount", 12_000, null, 8_500, 1_500)]
+    [InlineData("duties on reduced goods", 9_500, 14_000, 8_500, 1_500)]
+    [InlineData("a reduction that the discount includes", 9_500, 11_000, 9_500, 500)]
+    public void An_amount_that_nothing_explains_leaves_the_discount(
+        string name, int total, int? listPrice, long net, long discounts)
+    {
+        var line = Line("coat", 10_000) with { ListPrice = Amount(listPrice) };
+        var order = Order(total, 0, 0, line) with { Discount = Amount(1_500), Coupons = ["A"] };
+
+        Assert.Equal((name, (net, discounts, 0L)), (name, Split(order, "GBP")));
     }
 
     [Theory]
