@@ -110,8 +110,7 @@ internal static class Composition
         builder.Services.AddMudServices();
         builder.Services.AddHttpClient(nameof(ServiceApi), http => http.Timeout = TimeSpan.FromMinutes(1))
             .AddHttpMessageHandler(() => new UntracedReads())
-            .ConfigurePrimaryHttpMessageHandler(
-                () => new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(5), UseCookies = false });
+            .UseSocketsHttpHandler((handler, _) => handler.ConnectTimeout = TimeSpan.FromSeconds(5));
         builder.Services.AddScoped<ServiceApi>();
         builder.Services.AddScoped<ProductNames>().AddScoped<CustomerContacts>();
         builder.Services.AddScoped<Downloads>();

@@ -52,6 +52,7 @@ public static class ServiceDefaults
         builder.AddApiKeys();
         builder.AddProblems();
         builder.Services.AddProxies(service);
+        builder.Services.ConfigureHttpClientDefaults(ServiceClients.KeepHandler);
         builder.AddHealth();
         builder.Services.AddApiReference(service);
         return builder;

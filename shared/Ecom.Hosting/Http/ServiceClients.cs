@@ -32,6 +32,21 @@ public static class ServiceClients
         WithResilience(builder.Services.AddHttpClient(
             service, (services, http) => Configure(http, services, service)));
 
+    /// <summary>Keeps one handler for each client. It follows changes in DNS by renewing its connections.</summary>
+    /// <remarks>
+    /// By default the factory replaces a handler every two minutes. Each handler leaves two metric instruments behind,
+    /// and the factory's timers keep a stopped service in memory.
+    /// </remarks>
+    internal static void KeepHandler(IHttpClientBuilder client) => client
+        .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
+        .UseSocketsHttpHandler((handler, _) =>
+        {
+            handler.PooledConnectionLifetime = TimeSpan.FromMinutes(2);
+
+            // A proxy's cookie would pin the client to one replica.
+            handler.UseCookies = false;
+        });
+
     private static void Configure(HttpClient http, IServiceProvider services, string service)
     {
         var address = services.GetRequiredService<IConfiguration>()[$"Services:{service}"]
