@@ -112,7 +112,7 @@ public sealed class ServiceHost : IAsyncDisposable
     /// <summary>Creates a client with the key of a scope, or without a key if no scope is given.</summary>
     public HttpClient CreateClient(string? scope = null)
     {
-        var client = new HttpClient { BaseAddress = Address };
+        var client = new HttpClient(NoMetrics.CreateHandler()) { BaseAddress = Address };
         if (scope is not null)
         {
             client.DefaultRequestHeaders.Add("X-Api-Key", GetKey(scope));

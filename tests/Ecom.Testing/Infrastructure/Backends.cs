@@ -283,7 +283,7 @@ public sealed class Backends : IAsyncLifetime
     {
         var address = BrokerManagement;
         var user = Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(address.UserInfo)));
-        return new HttpClient
+        return new HttpClient(NoMetrics.CreateHandler())
         {
             BaseAddress = new UriBuilder(address) { UserName = "", Password = "" }.Uri,
             DefaultRequestHeaders = { Authorization = new AuthenticationHeaderValue("Basic", user) },
