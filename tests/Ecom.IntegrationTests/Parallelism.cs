@@ -1,4 +1,5 @@
 using System.Reflection;
+using Ecom.IntegrationTests.Console;
 using Ecom.IntegrationTests.ConsoleTasks;
 using Ecom.IntegrationTests.EndToEnd;
 using Ecom.IntegrationTests.Fraud;
@@ -76,9 +77,10 @@ public sealed class LongestFirst(IMessageSink diagnostics) : XunitTestFramework(
             var collections = TestCases
                 .GroupBy(test => test.TestMethod.TestClass.TestCollection, TestCollectionComparer.Instance)
                 .OrderBy(GetRank)
-                .ToLookup(collection => collection.Key.DisplayName is nameof(ChartSystem));
+                .ToLookup(tests => tests.Key.DisplayName is nameof(ChartSystem) or nameof(IngestionTraceTests));
 
-            // The chart's tests run alone, because their replicas keep a small machine busy.
+            // The chart's tests run alone, because their replicas keep a small machine busy. The test of
+            // traces does, because the oldest service in the process hashes all spans' customer ids with its own key.
             await BusyCores.ForEachAsync(collections[true], RunAsync);
             await BusyCores.ForEachAsync(collections[false], RunAsync);
             await Lending.LentHost.StopIdleAsync(keep: 0);

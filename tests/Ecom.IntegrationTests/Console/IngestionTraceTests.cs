@@ -6,6 +6,7 @@ using Xunit;
 
 namespace Ecom.IntegrationTests.Console;
 
+[Collection(nameof(IngestionTraceTests))]
 public sealed class IngestionTraceTests(ConsoleFixture console, IngestionFixture ingestion)
     : IClassFixture<ConsoleFixture>, IClassFixture<IngestionFixture>
 {
