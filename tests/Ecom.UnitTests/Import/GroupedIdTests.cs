@@ -1,6 +1,5 @@
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
-using Ecom.Import.Sending;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,5 +1,4 @@
 using Ecom.Import.Mappings;
-using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 

@@ -110,7 +110,7 @@ public sealed class QuestionTests : IDisposable
     {
         var file = _files.Write("shop.csv", "Order,Date,SKU,Amount,Discount\n7,2026-03-14,A,10,2\n7,2026-03-14,B,5,3");
 
-        var question = _files.Preview([file], ShopFiles.Answer(answer)).Reader.OpenQuestions.First();
+        var question = _files.Preview([file], ShopFiles.Answer(answer)).Reader.OpenQuestions[0];
 
         Assert.Equal($"shop.csv:{id}", question.Id);
         Assert.DoesNotContain(answer.Split('=')[1], question.Choices);
