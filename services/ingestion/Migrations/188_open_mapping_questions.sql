@@ -9,3 +9,7 @@ set mapping = (
         case when (mapping::jsonb -> 'fields') ? 'listPrice' and (mapping ->> 'isCommon')::boolean then 'discount' end
     ], null))
 )::json;
+
+-- The previews of waiting imports rest on the same assumptions, so their files are read again.
+update imports set state = 'reading', revision = revision + 1, attempts = 0, queued_at = created_at, preview = null
+where state = 'ready' and files_expire_at is not null;

@@ -42,11 +42,13 @@ public sealed partial class ImportTests
     }
 
     [Fact]
-    public async Task A_mapping_that_an_earlier_release_saved_asks_what_it_had_assumed()
+    public async Task Mappings_and_previews_of_an_earlier_release_ask_what_they_had_assumed()
     {
         const string Saved = """
             insert into import_mappings values ('a', 'till.csv', 'ops', now(), '{"name": "orders", "holds": "orders",
               "isCommon": true, "header": ["Nr", "VAT"], "fields": {"order": "Nr", "includedTax": "VAT"}}');
+            insert into imports (id, state, created_by, created_at, files_expire_at, options)
+            values (gen_random_uuid(), 'ready', 'ops', now(), now() + interval '1 day', '{}');
             delete from schema_migrations where scriptname ~ '_open_mapping_questions'
             """;
         var database = await ingestion.CreateDatabaseAsync();
@@ -59,5 +61,6 @@ public sealed partial class ImportTests
         var json = await connection.QuerySingleAsync<string>("select mapping from import_mappings");
         var mapping = Assert.Single(MappingFile.Parse(json, "saved"));
         Assert.Equal(("tax", 0, 2), (Assert.Single(mapping.Ask!), mapping.Ignore!.Count, mapping.Fields.Count));
+        Assert.Equal(1, await connection.QuerySingleAsync<int>("select revision from imports"));
     }
 }

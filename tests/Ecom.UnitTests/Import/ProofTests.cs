@@ -1,5 +1,4 @@
 using System.Globalization;
-using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
 
