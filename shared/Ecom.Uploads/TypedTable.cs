@@ -41,8 +41,7 @@ public sealed class TypedTable(TextTable text, string? separator) : Table
 
     public override IReadOnlyList<string[]> Head => field ??= ReadHead(Open([]));
 
-    public override TableReader Open(IReadOnlyList<string> columns) =>
-        new Reader(CsvReader.Create(text.OpenText(), _options), text.HasInvalidCharacters);
+    public override TableReader Open(IReadOnlyList<string> columns) => new CellReader(ReadCells());
 
     /// <summary>Returns the rows with the numbers of the lines on which they start.</summary>
     public IEnumerable<(int Line, string[] Fields)> ReadRows()
@@ -80,27 +79,21 @@ public sealed class TypedTable(TextTable text, string? separator) : Table
         int CountOthers(string part) => _separators.Sum(one => one.Value == found ? 0 : part.Count(one.Value));
     }
 
-    private sealed class Reader(CsvReader csv, bool isChosenEncoding) : CellReader
+    private IEnumerable<CellRow> ReadCells()
     {
-        public override bool Read()
+        using var csv = CsvReader.Create(text.OpenText(), _options);
+        while (csv.Read())
         {
-            while (csv.Read())
+            var (line, cells) = ((int)csv.LineNumber, csv.Current.ToArray());
+            if (cells.Any(cell => cell.Contains('\0') || (text.HasInvalidCharacters && cell.Contains('\uFFFD'))))
             {
-                (Line, Cells) = ((int)csv.LineNumber, csv.Current.ToArray());
-                if (Array.Exists(Cells, cell => cell!.Contains('\0') || (isChosenEncoding && cell.Contains('\uFFFD'))))
-                {
-                    throw new SetupException($"Line {Line} has corrupt characters. Save the file as CSV in UTF-8.");
-                }
-
-                if (!IsBlank && !Array.TrueForAll(Cells, cell => cell.AsSpan().Trim(Decoration).IsEmpty))
-                {
-                    return true;
-                }
+                throw new SetupException($"Line {line} has corrupt characters. Save the file as CSV in UTF-8.");
             }
 
-            return false;
+            if (!cells.All(string.IsNullOrWhiteSpace) && !cells.All(cell => cell.AsSpan().Trim(Decoration).IsEmpty))
+            {
+                yield return new(line, cells);
+            }
         }
-
-        public override void Dispose() => csv.Dispose();
     }
 }

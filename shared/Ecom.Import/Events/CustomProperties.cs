@@ -30,7 +30,7 @@ public static class CustomProperties
             return;
         }
 
-        if (JsonTable.TryParse(Surrogates.RepairJson(text)) is not { ValueKind: JsonValueKind.Object } properties)
+        if (JsonFile.TryParse(Surrogates.RepairJson(text)) is not { ValueKind: JsonValueKind.Object } properties)
         {
             errors.Add(row, "the properties are not a JSON object");
             return;

@@ -41,7 +41,7 @@ public sealed class MappedTable
         _keys = new RowKeys(this);
         var names = _header = TableHeader.GetNames(table, headerRow);
         var columns = ColumnName.GetIndexes(_header, mapping.IsCommon);
-        if (table is JsonTable or XmlTable)
+        if (table is ObjectTable)
         {
             // Fields that are missing from the first objects may appear later.
             _header = [.. _header.Union(mapping.Fields.Values.SelectMany(columns => columns.Names))];
@@ -243,23 +243,15 @@ public sealed class MappedTable
 
     private TableReader OpenRows()
     {
-        var rows = OpenRaw();
         if (Mapping.Packed is not { } packed)
         {
-            return rows;
+            return OpenRaw();
         }
 
-        int[] columns = UnpackedReader.IsSpread(packed)
-            ? [.. _header.Index().Where(column => ColumnName.Normalise(column.Item).StartsWith(
-                ColumnName.Normalise(packed.In.Names[0].TrimEnd('*')), StringComparison.Ordinal))
-                .Select(column => column.Index)]
-            : [.. packed.In.Names.Select(name => Array.FindIndex(
-                _header, column => ColumnName.Normalise(column) == ColumnName.Normalise(name)))];
-        return columns.Length > 0 && !columns.Contains(-1)
-            ? new UnpackedReader(rows, packed, columns, _header.Length, _added)
-            {
-                SharedColumn = packed.SharesQuantity ? GetSources(Targets.Quantity).FirstOrDefault(-1) : -1,
-            }
+        var sharedColumn = packed.SharesQuantity ? GetSources(Targets.Quantity).FirstOrDefault(-1) : -1;
+        var lines = new UnpackedReader(packed, _header, _added, sharedColumn);
+        return lines.HasColumns
+            ? new CellReader(lines.Unpack(OpenRaw()))
             : throw new SetupException(
                 $"{Table.Name} has no column {string.Join(" or ", packed.In.Names)}, in which the lines should be.");
     }

@@ -10,7 +10,11 @@ namespace Ecom.Import.Mappings;
 /// Placeholders of the line format become extra columns with the same name, such as <c>{quantity}</c>. JSON fields are
 /// named by column and path, such as <c>Items.sku</c>.
 /// </remarks>
-public sealed class UnpackedReader : CellReader
+/// <param name="packed">The layout of the packed lines.</param>
+/// <param name="header">The names of the table's columns.</param>
+/// <param name="added">The names of the columns that are added, from <see cref="AddedColumns"/>.</param>
+/// <param name="sharedColumn">The index of a count that the lines of a row share; -1 if there is none.</param>
+internal sealed class UnpackedReader(PackedLines packed, string[] header, string[] added, int sharedColumn)
 {
     private const string ColumnEnd = "\u001f";
 
@@ -18,89 +22,70 @@ public sealed class UnpackedReader : CellReader
     private const string Number = "[-+]?[0-9][0-9.,']*";
     private const string Unit = @"(?:(?-i:[A-Z]{3})|\p{Sc})?";
 
-    private readonly TableReader _rows;
-    private readonly PackedLines _packed;
-    private readonly int[] _columns;
-    private readonly Regex? _line;
-    private readonly string[] _added;
-    private readonly int _width;
-    private readonly bool _isSpread;
-    private readonly Queue<string?[]> _waiting = new();
+    private readonly int[] _columns = FindColumns(packed, header);
+    private readonly Regex? _line = packed.Line is { } line ? CreateRegex(line) : null;
 
-    /// <param name="rows">The raw rows.</param>
-    /// <param name="packed">The layout of the packed lines.</param>
-    /// <param name="columns">The indexes of the columns that contain lines.</param>
-    /// <param name="width">The number of columns in the table.</param>
-    /// <param name="added">Names of the columns that are added, from <see cref="AddedColumns"/>.</param>
-    public UnpackedReader(TableReader rows, PackedLines packed, int[] columns, int width, string[] added)
-    {
-        (_rows, _packed, _columns, _width, _added) = (rows, packed, columns, width, added);
-        _line = packed.Line is { } line ? CreateRegex(line) : null;
-        _isSpread = IsSpread(packed);
-    }
+    // Why the current row cannot be read.
+    private string? _error;
 
-    /// <summary>The index of a count that the lines of a row share; -1 if there is none.</summary>
-    public int SharedColumn { get; init; } = -1;
-
-    /// <summary>Whether each line of an order has a column of its own, such as line_item_1 and line_item_2.</summary>
-    public static bool IsSpread(PackedLines packed) => packed.In.Names is [[.., '*']];
+    /// <summary>Whether the table has the columns that contain the lines.</summary>
+    public bool HasColumns => _columns.Length > 0 && !_columns.Contains(-1);
 
     /// <summary>Returns whether a name is a placeholder of the line format, such as "{sku}".</summary>
     public static bool IsPlaceholder(string name) => name is ['{', _, .., '}'];
 
     /// <summary>Columns that unpacking adds.</summary>
-    public static string[] AddedColumns(Mapping mapping)
+    public static string[] AddedColumns(Mapping mapping) => mapping.Packed switch
     {
-        if (mapping.Packed is not { } packed)
-        {
-            return [];
-        }
+        { CountsProducts: true } => ["{product}", "{quantity}"],
+        { Line: { } line } => [.. Regex.Matches(line, @"\{(\w+)\}").Select(found => found.Value)],
+        { Between: null, In.Names: var lists } => [.. mapping.Fields.Values.SelectMany(columns => columns.Names)
+            .Where(name => name.StartsWith(lists[0] + ".", StringComparison.Ordinal)).Distinct()],
+        _ => [],
+    };
 
-        return packed.CountsProducts ? ["{product}", "{quantity}"]
-            : packed.Line is { } line
-            ? [.. Regex.Matches(line, @"\{(\w+)\}").Select(found => found.Value)]
-            : packed.Between is not null ? []
-            : [.. mapping.Fields.Values.SelectMany(columns => columns.Names)
-                .Where(name => name.StartsWith(packed.In.Names[0] + ".", StringComparison.Ordinal)).Distinct()];
+    /// <summary>Returns the lines of all rows, and disposes their reader.</summary>
+    public IEnumerable<CellRow> Unpack(TableReader rows)
+    {
+        using var open = rows;
+        while (rows.Read())
+        {
+            _error = rows.Error;
+            var row = new string?[header.Length + added.Length];
+            for (var column = 0; column < header.Length; column++)
+            {
+                row[column] = rows[column].ToString();
+            }
+
+            var lines = packed.CountsProducts ? ReadCounts(row)
+                : packed.Between is not null || IsSpread(packed) ? Split(row, packed.Between ?? ColumnEnd)
+                : ReadJson(row);
+            foreach (var line in lines.DefaultIfEmpty(row))
+            {
+                yield return new(rows.Line, line, _error);
+            }
+        }
     }
 
-    public override bool Read()
+    // Each line of an order has a column of its own, such as line_item_1 and line_item_2.
+    private static bool IsSpread(PackedLines packed) => packed.In.Names is [[.., '*']];
+
+    private static int[] FindColumns(PackedLines packed, string[] header)
     {
-        if (_waiting.TryDequeue(out var next))
+        var keys = Array.ConvertAll(header, ColumnName.Normalise);
+        if (!IsSpread(packed))
         {
-            Cells = next;
-            return true;
+            return [.. packed.In.Names.Select(name => keys.IndexOf(ColumnName.Normalise(name)))];
         }
 
-        if (!_rows.Read())
-        {
-            return false;
-        }
-
-        (Line, Error) = (_rows.Line, _rows.Error);
-        var row = new string?[_width + _added.Length];
-        for (var column = 0; column < _width; column++)
-        {
-            row[column] = _rows[column].ToString();
-        }
-
-        foreach (var line in _packed.CountsProducts ? ReadCounts(row)
-            : _packed.Between is { } between ? Split(row, between)
-            : _isSpread ? Split(row, ColumnEnd) : ReadJson(row))
-        {
-            _waiting.Enqueue(line);
-        }
-
-        Cells = _waiting.Count > 0 ? _waiting.Dequeue() : row;
-        return true;
+        var start = ColumnName.Normalise(packed.In.Names[0].TrimEnd('*'));
+        return [.. Enumerable.Range(0, keys.Length).Where(at => keys[at].StartsWith(start, StringComparison.Ordinal))];
     }
-
-    public override void Dispose() => _rows.Dispose();
 
     private IEnumerable<string?[]> ReadCounts(string?[] row) =>
-        from column in _columns.Zip(_packed.In.Names)
+        from column in _columns.Zip(packed.In.Names)
         where !CellValues.IsMissing(row[column.First]) && CellValues.AsCode(row[column.First]!) != "0"
-        select (string?[])[.. row[.._width], column.Second, row[column.First]];
+        select (string?[])[.. row[..header.Length], column.Second, row[column.First]];
 
     private IEnumerable<string?[]> ReadJson(string?[] row)
     {
@@ -111,16 +96,16 @@ public sealed class UnpackedReader : CellReader
         }
         catch (JsonException)
         {
-            Error = $"'{_packed.In.Names[0]}' holds no JSON";
+            _error = $"'{packed.In.Names[0]}' holds no JSON";
             return [];
         }
 
         return parts.Select(part =>
         {
             var line = row.ToArray();
-            foreach (var (index, name) in _added.Index())
+            foreach (var (index, name) in added.Index())
             {
-                line[_width + index] = part.GetValueOrDefault(name[(_packed.In.Names[0].Length + 1)..]);
+                line[header.Length + index] = part.GetValueOrDefault(name[(packed.In.Names[0].Length + 1)..]);
             }
 
             return line;
@@ -129,12 +114,12 @@ public sealed class UnpackedReader : CellReader
 
     private List<string?[]> Split(string?[] row, string between)
     {
-        if (_isSpread)
+        if (IsSpread(packed))
         {
             row[_columns[0]] = string.Join(between, _columns.Select(column => row[column]).Where(text => text != ""));
         }
 
-        var columns = _isSpread ? _columns[..1] : _columns;
+        var columns = IsSpread(packed) ? _columns[..1] : _columns;
         var unbreakable = between.Replace(' ', '\u00a0');
         var parts = Array.ConvertAll(columns, column => Rejoin(
             (between.Length == 0 ? row[column]! : row[column]!.Replace(unbreakable, between, StringComparison.Ordinal))
@@ -143,7 +128,7 @@ public sealed class UnpackedReader : CellReader
         var count = parts.Max(one => one[^1].Length == 0 ? one.Length - 1 : one.Length);
         if (Array.Exists(parts, one => one.Length < count))
         {
-            Error = $"the columns {string.Join(" and ", _packed.In.Names)} hold different numbers of parts";
+            _error = $"the columns {string.Join(" and ", packed.In.Names)} hold different numbers of parts";
             return [];
         }
 
@@ -156,19 +141,19 @@ public sealed class UnpackedReader : CellReader
                 line[column] = parts[index][at];
             }
 
-            if (SharedColumn >= 0 && int.TryParse(CellValues.AsCode(row[SharedColumn]!), out var units)
+            if (sharedColumn >= 0 && int.TryParse(CellValues.AsCode(row[sharedColumn]!), out var units)
                 && units >= count)
             {
-                line[SharedColumn] = $"{(units / count) + (at < units % count ? 1 : 0)}";
+                line[sharedColumn] = $"{(units / count) + (at < units % count ? 1 : 0)}";
             }
 
             if (_line is not null && line[_columns[0]] is { Length: > 0 } text)
             {
                 var found = _line.Match(text);
-                Error = found.Success ? Error : $"'{text}' has not the form '{_packed.Line}'";
-                foreach (var (index, name) in _added.Index())
+                _error = found.Success ? _error : $"'{text}' has not the form '{packed.Line}'";
+                foreach (var (index, name) in added.Index())
                 {
-                    line[_width + index] = found.Groups[name.Trim('{', '}')].Value;
+                    line[header.Length + index] = found.Groups[name.Trim('{', '}')].Value;
                 }
             }
 
@@ -188,7 +173,7 @@ public sealed class UnpackedReader : CellReader
         }
 
         var joined = new List<string>(parts.Length);
-        var endsWithQuantity = _packed.Line!.EndsWith("{quantity}", StringComparison.Ordinal);
+        var endsWithQuantity = packed.Line!.EndsWith("{quantity}", StringComparison.Ordinal);
         foreach (var part in parts)
         {
             if (joined.Count > 0 && part.Length > 0 && !IsLine(endsWithQuantity ? joined[^1] : part))

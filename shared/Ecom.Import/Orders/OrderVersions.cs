@@ -39,7 +39,7 @@ public static class OrderVersions
 
     // An object that lists the refunds of an order also lists all of its lines.
     private static bool IsObject(Record row) =>
-        row.Table.Has(Targets.Refunds) && row.Table.Table is not (TextTable or WorkbookTable);
+        row.Table.Has(Targets.Refunds) && row.Table.Table is ObjectTable;
 
     private static bool HasBuyerColumn(IReadOnlyList<Record> rows) => rows.Any(row =>
         row.Table.Has(Targets.Email) || row.Table.Has(Targets.Customer) || row.Table.Has(Targets.CustomerKey));

@@ -81,12 +81,29 @@ public abstract class TableReader : IDisposable
     public abstract void Dispose();
 }
 
-/// <summary>A reader whose rows are string arrays.</summary>
-public abstract class CellReader : TableReader
+/// <summary>A row of texts. Its line and its error are those of <see cref="TableReader"/>.</summary>
+public readonly record struct CellRow(int Line, string?[] Cells, string? Error = null);
+
+/// <summary>Reads a sequence of rows.</summary>
+public sealed class CellReader(IEnumerable<CellRow> rows) : TableReader
 {
-    protected string?[] Cells { get; set; } = [];
+    private readonly IEnumerator<CellRow> _rows = rows.GetEnumerator();
+    private string?[] _cells = [];
 
-    public override int Count => Cells.Length;
+    public override int Count => _cells.Length;
 
-    public override ReadOnlySpan<char> this[int column] => column < Cells.Length ? Cells[column].AsSpan().Trim() : [];
+    public override ReadOnlySpan<char> this[int column] => column < Count ? _cells[column].AsSpan().Trim() : [];
+
+    public override bool Read()
+    {
+        if (!_rows.MoveNext())
+        {
+            return false;
+        }
+
+        (Line, _cells, Error) = _rows.Current;
+        return true;
+    }
+
+    public override void Dispose() => _rows.Dispose();
 }

@@ -60,11 +60,6 @@ public static class TableFile
         source = source.Decompressed();
         var start = source.ReadStart(StartBytes);
         var name = source.Name;
-        if (start.Length == 0)
-        {
-            throw new SetupException($"{name}: the file is empty.");
-        }
-
         var letters = Encoding.Latin1.GetString(start);
         if (Array.Find(_unsupported, other => letters.StartsWith(other.Start, StringComparison.Ordinal)).Kind
             is { } kind)
@@ -89,15 +84,14 @@ public static class TableFile
             "" => throw new SetupException($"{name}: the file is empty."),
             ['<', ..] when text.Contains("<html", StringComparison.OrdinalIgnoreCase) => throw new SetupException(
                 $"{name} is a web page, not an export. Log in and download it again."),
-            ['<', ..] => [new XmlTable(source) { Name = name }],
-            ['{' or '[', ..] =>
-                [new JsonTable(source, TextEncoding.Resolve(source, format.Encoding)) { Name = name }],
+            ['<', ..] => [XmlFile.ToTable(source)],
+            ['{' or '[', ..] => [new JsonFile(source, GetEncoding()).ToTable()],
             ['/' or '#' or '`', ..] when text.Split('\n') is [_, ['{' or '[', ..], ..] =>
                 throw new SetupException($"{name} line 1: this is not JSON, as the lines below are. Delete it."),
-            _ =>
-                [new TextTable(source, TextEncoding.Resolve(source, format.Encoding),
-                    format.Separator) { Name = name }],
+            _ => [new TextTable(source, GetEncoding(), format.Separator) { Name = name }],
         };
+
+        TextEncoding GetEncoding() => TextEncoding.Resolve(source, format.Encoding);
     }
 
     private static IReadOnlyList<Table> OpenArchive(

@@ -29,6 +29,19 @@ public sealed record TextEncoding(Encoding Encoding, bool IsChosen = false)
     public StreamReader Read(ByteSource source) =>
         new(source.Open(), Encoding, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
 
+    /// <summary>Returns the non-blank lines with their one-based numbers.</summary>
+    public IEnumerable<(int Number, string Text)> ReadLines(ByteSource source)
+    {
+        using var text = Read(source);
+        for (var number = 1; text.ReadLine() is { } line; number++)
+        {
+            if (!string.IsNullOrWhiteSpace(line))
+            {
+                yield return (number, line);
+            }
+        }
+    }
+
     /// <exception cref="SetupException">The name is unknown, or none is given and the text is not Unicode.</exception>
     public static TextEncoding Resolve(ByteSource source, string? name = null)
     {
@@ -64,7 +77,7 @@ public sealed record TextEncoding(Encoding Encoding, bool IsChosen = false)
     // Statistics mistake short texts for those of other languages, whereas the owner recognises a word at once.
     private static SetupException Ask(ByteSource source)
     {
-        var line = TextLines.Read(source, new(Encoding.Latin1)).Select(one => Encoding.Latin1.GetBytes(one.Text))
+        var line = new TextEncoding(Encoding.Latin1).ReadLines(source).Select(one => Encoding.Latin1.GetBytes(one.Text))
             .First(bytes => bytes.Contains((byte)0) || !System.Text.Unicode.Utf8.IsValid(bytes));
         var letter = Math.Max(0, line.AsSpan().IndexOfAnyExceptInRange((byte)1, (byte)0x7f));
         byte[] example = [.. line.Skip(line.AsSpan(0, letter).LastIndexOfAny(" ,;\t\""u8) + 1).Take(ExampleLength)];

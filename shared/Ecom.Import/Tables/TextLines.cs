@@ -8,19 +8,6 @@ public static class TextLines
     public static IEnumerable<(int Number, string Text)> Read(string path)
     {
         var source = ByteSource.FromFile(path).Decompressed();
-        return Read(source, TextEncoding.Resolve(source));
-    }
-
-    /// <summary>Returns the non-blank lines of a source with a known encoding.</summary>
-    public static IEnumerable<(int Number, string Text)> Read(ByteSource source, TextEncoding encoding)
-    {
-        using var text = encoding.Read(source);
-        for (var number = 1; text.ReadLine() is { } line; number++)
-        {
-            if (!string.IsNullOrWhiteSpace(line))
-            {
-                yield return (number, line);
-            }
-        }
+        return TextEncoding.Resolve(source).ReadLines(source);
     }
 }

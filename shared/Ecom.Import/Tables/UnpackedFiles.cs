@@ -1,3 +1,5 @@
+using System.IO.MemoryMappedFiles;
+
 namespace Ecom.Import.Tables;
 
 /// <summary>
@@ -34,42 +36,14 @@ internal sealed class UnpackedFiles
         }
 
         var length = _length - start;
-        return source with { Open = () => new BufferedStream(new Slice(_file.Value, start, length)) };
+        return source with { Open = () => OpenPart(start, length) };
     }
 
     // Several sheets are open at once, each at its own position.
-    private sealed class Slice(FileStream file, long start, long length) : Stream
+    private MemoryMappedViewStream OpenPart(long start, long length)
     {
-        public override bool CanRead => true;
-
-        public override bool CanSeek => true;
-
-        public override bool CanWrite => false;
-
-        public override long Length => length;
-
-        public override long Position { get; set; }
-
-        public override int Read(byte[] buffer, int offset, int count)
-        {
-            var wanted = buffer.AsSpan(offset, (int)Math.Clamp(length - Position, 0, count));
-            var read = wanted.IsEmpty ? 0 : RandomAccess.Read(file.SafeFileHandle, wanted, start + Position);
-            Position += read;
-            return read;
-        }
-
-        public override long Seek(long offset, SeekOrigin origin)
-        {
-            var target = offset + origin switch { SeekOrigin.Current => Position, SeekOrigin.End => length, _ => 0 };
-            return Position = target >= 0 ? target : throw new IOException("The position is before the start.");
-        }
-
-        public override void Flush()
-        {
-        }
-
-        public override void SetLength(long value) => throw new NotSupportedException();
-
-        public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
+        using var map = MemoryMappedFile.CreateFromFile(
+            _file.Value, null, 0, MemoryMappedFileAccess.Read, HandleInheritability.None, leaveOpen: true);
+        return map.CreateViewStream(start, length, MemoryMappedFileAccess.Read);
     }
 }

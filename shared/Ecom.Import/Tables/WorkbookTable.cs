@@ -31,14 +31,7 @@ public sealed class WorkbookTable : Table
         }
 
         (_source, _sheet, _openReader) = (source, sheet, workbook);
-        var rows = new Reader(source, workbook, []);
-        var head = new List<string[]>();
-        while (head.Count < HeadRows && rows.Read())
-        {
-            head.Add([.. Enumerable.Range(0, rows.Count).Select(column => rows[column].ToString())]);
-        }
-
-        Head = head;
+        Head = [.. ReadRows(workbook).Take(HeadRows)];
     }
 
     public override string Format => "workbook";
@@ -57,7 +50,7 @@ public sealed class WorkbookTable : Table
         var sheets = 1;
         for (var sheet = 0; sheet < sheets; sheet++)
         {
-            var workbook = Read(source, sheet);
+            var workbook = OpenSheet(source, sheet);
             sheets = workbook.ResultsCount;
             var table = workbook.VisibleState != "visible" ? null
                 : new WorkbookTable(source, sheet, workbook) { Name = $"{source.Name}, {workbook.Name}" };
@@ -74,18 +67,41 @@ public sealed class WorkbookTable : Table
         return tables.Count > 0 ? tables : throw new SetupException($"{source.Name}: the workbook is empty.");
     }
 
-    public override TableReader Open(IReadOnlyList<string> columns)
-    {
-        if (_openReader is not { } begun)
-        {
-            return new Reader(_source, Read(_source, _sheet), []);
-        }
+    public override TableReader Open(IReadOnlyList<string> columns) =>
+        new CellReader(ReadAll().Select((cells, index) => new CellRow(index + 1, cells)));
 
+    private IEnumerable<string[]> ReadAll()
+    {
+        var alreadyRead = _openReader is null ? [] : Head;
+        using var workbook = _openReader ?? OpenSheet(_source, _sheet);
         _openReader = null;
-        return new Reader(_source, begun, Head);
+        foreach (var row in alreadyRead.Concat(ReadRows(workbook)))
+        {
+            yield return row;
+        }
     }
 
-    private static IExcelDataReader Read(ByteSource source, int sheet)
+    private IEnumerable<string[]> ReadRows(IExcelDataReader workbook)
+    {
+        while (ExplainErrors(_source, ReadRow) is { } row)
+        {
+            yield return row;
+        }
+
+        string[]? ReadRow() => workbook.Read()
+            ? [.. Enumerable.Range(0, workbook.FieldCount).Select(column => ToText(workbook.GetValue(column)))]
+            : null;
+    }
+
+    private static string ToText(object? value) => value switch
+    {
+        double number => PlainNumber.Format(number.ToString(CultureInfo.InvariantCulture)),
+        DateTime time => time.ToString("yyyy-MM-dd'T'HH:mm:ss.FFF", CultureInfo.InvariantCulture),
+        null => "",
+        _ => Convert.ToString(value, CultureInfo.InvariantCulture)!.Trim(),
+    };
+
+    private static IExcelDataReader OpenSheet(ByteSource source, int sheet)
     {
         System.Text.Encoding.RegisterProvider(System.Text.CodePagesEncodingProvider.Instance);
         var workbook = ExcelReaderFactory.CreateReader(source.Open());
@@ -117,44 +133,5 @@ public sealed class WorkbookTable : Table
             throw new SetupException(
                 $"{source.Name}: the workbook is incomplete or damaged ({damaged.Message}).", damaged);
         }
-    }
-
-    private sealed class Reader(ByteSource source, IExcelDataReader workbook, IReadOnlyList<string[]> head)
-        : CellReader
-    {
-        public override bool Read() => ExplainErrors(source, ReadRow);
-
-        public override void Dispose() => workbook.Dispose();
-
-        private bool ReadRow()
-        {
-            if (Line < head.Count)
-            {
-                Cells = head[Line++];
-                return true;
-            }
-
-            if (!workbook.Read())
-            {
-                return false;
-            }
-
-            Line++;
-            Cells = new string?[workbook.FieldCount];
-            for (var column = 0; column < Cells.Length; column++)
-            {
-                Cells[column] = ToText(workbook.GetValue(column));
-            }
-
-            return true;
-        }
-
-        private static string? ToText(object? value) => value switch
-        {
-            double number => PlainNumber.Format(number.ToString(CultureInfo.InvariantCulture)),
-            DateTime time => time.ToString("yyyy-MM-dd'T'HH:mm:ss.FFF", CultureInfo.InvariantCulture),
-            null => null,
-            _ => Convert.ToString(value, CultureInfo.InvariantCulture),
-        };
     }
 }

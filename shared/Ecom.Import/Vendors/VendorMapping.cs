@@ -62,8 +62,9 @@ public static class VendorMapping
         JsonElement[] items =
             options.Parent is { } parent ? [Surrogates.Repair(parent), AsChild(json, parent)] : [json];
         var columns = mapping.Fields.Values.SelectMany(field => field.Names)
-            .SelectMany(name => name.Split(Columns.Join));
-        var table = new ObjectTable(items, [.. columns.Distinct()]) { Name = preset, ModifiedAt = options.Now };
+            .SelectMany(name => name.Split(Columns.Join)).Distinct();
+        var objects = items.Select((item, index) => (index + 1, item));
+        var table = new ObjectTable("JSON", objects, [.. columns]) { Name = preset, ModifiedAt = options.Now };
         return new MappedTable(table, mapping, headerRow: 0, number: 0)
         {
             Currency = options.Currency,
@@ -199,15 +200,5 @@ public static class VendorMapping
         refund = refund.WithProducts(options.ProductIds) with { Shipping = null, ShippingTax = null };
         var actor = new Actor { Visitor = $"order-{id}" }.ForOrderOf(options.OrderTime);
         return new VendorEvents { Events = [refund.ToEvent(writer, "shopify", id, currency, actor, options.Now).Json] };
-    }
-
-    private sealed class ObjectTable(JsonElement[] items, string[] header) : Table
-    {
-        public override string Format => "JSON";
-
-        public override IReadOnlyList<string[]> Head => [header];
-
-        public override TableReader Open(IReadOnlyList<string> columns) =>
-            new JsonRowReader(items.Select((item, index) => (index + 1, item)).GetEnumerator(), columns);
     }
 }
