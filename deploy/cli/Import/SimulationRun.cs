@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Ecom.Cli.Simulator;
 using Ecom.Cli.Simulator.Fashion;
-using Ecom.Import.Events;
 using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Import;
@@ -119,9 +118,7 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
         }
         else
         {
-            var prepared = events.Select(e => new PreparedEvent(e.Json, Lines: 0)).ToArray();
-            await _sender.SendEventsAsync(
-                prepared, new HashSet<int>(), batch => Finished(batch.Tally()), cancellation);
+            await _sender.SendEventsAsync(events.Select(e => e.Json), Finished, cancellation);
         }
 
         return Report(source, products, tally, watch.Elapsed);

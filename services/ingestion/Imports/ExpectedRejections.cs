@@ -19,7 +19,7 @@ internal sealed class ExpectedRejections(EventReader events, ProductReader produ
             cancellation.ThrowIfCancellationRequested();
             var results = batch.AsParallel().AsOrdered()
                 .Select(item => (item, ToItem(events.Read(item.Json, receipt))));
-            foreach (var (row, reason) in HistoryWriter.GetRejectedRows(new(0, batch, [.. results])))
+            foreach (var (row, reason) in HistoryWriter.GetRejectedRows(results.ToArray()))
             {
                 history.Rejected.Add(row.Table, row.Line, reason);
             }

@@ -5,7 +5,6 @@ using Ecom.Import.Events;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
 using Ecom.Ingestion.Events;
-using SentBatch = Ecom.Import.Sending.SentBatch;
 
 namespace Ecom.Ingestion.Imports;
 
@@ -38,7 +37,7 @@ internal sealed partial class HistoryWriter(
 
             // A written batch is recorded even during a shutdown, or it would be reported as duplicates afterwards.
             await rejected.SaveReasonsAsync(import, GetRejectedRows(batch), CancellationToken.None);
-            progress.Events.Add(batch.Tally());
+            Count(batch, progress.Events);
             progress = progress with { Batches = progress.Batches + 1 };
             await imports.SaveProgressAsync(import, progress, CancellationToken.None);
         }
@@ -47,7 +46,7 @@ internal sealed partial class HistoryWriter(
         foreach (var events in history.Cancellations.Select(one => one.Event).Chunk(EventBatches.MaxEvents))
         {
             var known = await earlier.WhereOrderIsKnownAsync(events, cancellation);
-            cancelled.Add((await WriteBatchAsync(import, known, cancellation)).Tally());
+            Count(await WriteBatchAsync(import, known, cancellation), cancelled);
 
             // These keep an older export from bringing the orders back.
             await WriteBatchAsync(import, [.. events.Except(known)], cancellation);
@@ -69,6 +68,16 @@ internal sealed partial class HistoryWriter(
         };
     }
 
+    private static void Count(IEnumerable<(PreparedEvent Event, ItemResult Verdict)> batch, Tally tally)
+    {
+        foreach (var (item, result) in batch)
+        {
+            // Events derived from an order, such as its refund, have no lines of their own.
+            var isOwn = item.Lines > 0 || item.Rows.Count == 0;
+            tally.Count(isOwn ? result : result with { RejectedLines = [] }, item.Lines);
+        }
+    }
+
     private static ItemResult ToItem(EventResult result) => new()
     {
         Status = result.Status,
@@ -78,8 +87,9 @@ internal sealed partial class HistoryWriter(
             [.. result.RejectedLines.Select(line => new RejectedLine { Path = line.Path, Reason = line.Reason })],
     };
 
-    public static IEnumerable<(SourceRow Row, string Reason)> GetRejectedRows(SentBatch batch) =>
-        batch.Results.SelectMany(one => one.Verdict.Status == ItemResult.Rejected
+    public static IEnumerable<(SourceRow Row, string Reason)> GetRejectedRows(
+        IEnumerable<(PreparedEvent Event, ItemResult Verdict)> batch) =>
+        batch.SelectMany(one => one.Verdict.Status == ItemResult.Rejected
             ? one.Event.Rows.Select(row =>
                 (row, string.Join(": ", new[] { one.Verdict.Reason, one.Verdict.Detail }.OfType<string>())))
             : from line in one.Verdict.RejectedLines
@@ -89,13 +99,13 @@ internal sealed partial class HistoryWriter(
               where number < one.Event.Rows.Count
               select (one.Event.Rows[number], line.Reason));
 
-    private async Task<SentBatch> WriteBatchAsync(
+    private async Task<(PreparedEvent Event, ItemResult Verdict)[]> WriteBatchAsync(
         ImportRow import, IReadOnlyList<PreparedEvent> events, CancellationToken cancellation)
     {
         var results = events.Count == 0 ? []
             : (await intake.WriteEventsAsync(Client, [.. events.Select(item => item.Json)], cancellation, import.Id))
                 .Results;
-        return new SentBatch(0, events, [.. events.Zip(results.Select(ToItem))]);
+        return [.. events.Zip(results.Select(ToItem))];
     }
 
     // Catalogue data is more complete than order data, so orders only overwrite products that came from orders.

@@ -46,8 +46,7 @@ public sealed class KnownFacts : IDisposable
         }
 
         AddContact(traits, rows);
-        var table = rows[0].Table;
-        _facts.Add(new PersonFacts(id, at, table.Mapping.Source ?? table.Mapping.Name, traits)
+        _facts.Add(new PersonFacts(id, at, rows[0].Table.Source, traits)
         {
             UnsubscribedAt = FindUnsubscribeTime(consent) ?? default,
         });
@@ -81,15 +80,13 @@ public sealed class KnownFacts : IDisposable
     // The latest decision counts, and a withdrawal at the same time. Any of them beats a state without a time.
     private static (DateTimeOffset? At, bool IsWithdrawal, bool HasState) RankConsent(IReadOnlyList<Record> rows) =>
         (FindWithdrawal(rows) ?? FindUnsubscribeTime(rows)) is { } at ? (at, true, true)
-        : GetValue(rows, "marketing") is { } state
-            ? (state == "yes" ? rows.Time("marketingTime", new RowErrors()) : null, false, true)
+        : GetValue(rows, "marketing") is { } state ? (state == "yes" ? rows.Time("marketingTime") : null, false, true)
         : (null, false, false);
 
     private static DateTimeOffset? FindUnsubscribeTime(IReadOnlyList<Record> rows) =>
         rows[0].Kind != RecordKind.Customers ? null
         : FindWithdrawal(rows) ?? (GetValue(rows, "marketing") != "no" ? null
-            : rows.Time("marketingTime", new RowErrors()) ?? rows.Time(Targets.Updated, new RowErrors())
-                ?? rows[0].Table.Table.ModifiedAt);
+            : rows.Time("marketingTime") ?? rows.Time(Targets.Updated) ?? rows[0].Table.Table.ModifiedAt);
 
     // A date alone counts from its end, so that a grant of the same day does not outlast the withdrawal.
     private static DateTimeOffset? FindWithdrawal(IReadOnlyList<Record> rows)
@@ -99,7 +96,7 @@ public sealed class KnownFacts : IDisposable
             return null;
         }
 
-        var (stated, exportedAt) = (row.Time("unsubscribedTime", new RowErrors()), row.Table.Table.ModifiedAt);
+        var (stated, exportedAt) = (row.Time("unsubscribedTime"), row.Table.Table.ModifiedAt);
         return stated is not null && row["unsubscribedTime"]!.Contains(':') ? stated
             : stated < exportedAt.AddDays(-1) ? stated.Value.AddDays(1)
             : exportedAt;
@@ -130,7 +127,7 @@ public sealed class KnownFacts : IDisposable
 
     private static string? GetValue(IReadOnlyList<Record> rows, string field) => field switch
     {
-        "registered" or "marketingTime" => rows.Time(field, new RowErrors())?.ToString("O"),
+        "registered" or "marketingTime" => rows.Time(field)?.ToString("O"),
         BirthDates.Field => BirthDates.Read(rows.With(field)),
         "marketing" when rows.First(field) is PersonFacts.Unconfirmed => PersonFacts.Unconfirmed,
         "marketing" => rows.With(field)?.Flag(field) switch { true => "yes", false => "no", null => null },

@@ -1,4 +1,3 @@
-using System.Text;
 using Ecom.Import.Events;
 using Ecom.Import.Mappings;
 
@@ -63,7 +62,7 @@ public sealed class People : IDisposable
         }
         else if (visitor is not null)
         {
-            _visitors.Add(Hash(visitor));
+            _visitors.Add(EventJson.ComputeHash(visitor));
         }
 
         return new Actor
@@ -110,7 +109,8 @@ public sealed class People : IDisposable
 
             if ((target == "phone" ? DerivedIds.FromPhone(value) : DerivedIds.FromEmail(value)) is { } derived)
             {
-                var account = _listedAccounts.Count > 0 ? _listedAccounts.GetValueOrDefault(Hash(derived)) : null;
+                var account = _listedAccounts.Count > 0
+                    ? _listedAccounts.GetValueOrDefault(EventJson.ComputeHash(derived)) : null;
                 AreHashed |= account is null;
                 return account ?? derived;
             }
@@ -118,8 +118,6 @@ public sealed class People : IDisposable
 
         return null;
     }
-
-    private static ulong Hash(string id) => EventJson.ComputeHash(Encoding.UTF8.GetBytes(id));
 
     // The buyer controls this value, so only the form of a generated id is accepted.
     internal static string? FindBrowser(IReadOnlyList<Record> rows) =>
@@ -133,7 +131,7 @@ public sealed class People : IDisposable
             : rows.First("phone") is { } phone ? DerivedIds.FromPhone(phone) : null;
         if (asGuest is not null && asGuest != id)
         {
-            var key = Hash(asGuest);
+            var key = EventJson.ComputeHash(asGuest);
             _accountKeys.Add(key);
 
             // Ingestion would merge such a guest too, but only after every service has stored the orders.
@@ -143,7 +141,7 @@ public sealed class People : IDisposable
             }
         }
 
-        if (_customers.Add(Hash(id)) && _customerIds.Count < MaxIds)
+        if (_customers.Add(EventJson.ComputeHash(id)) && _customerIds.Count < MaxIds)
         {
             _customerIds.Add(id);
         }

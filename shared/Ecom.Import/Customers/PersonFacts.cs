@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using Ecom.Import.Events;
 using Ecom.Import.Mappings;
@@ -110,7 +109,7 @@ public sealed record PersonFacts(string Id, DateTimeOffset At, string Source, Di
             lines = lines.Append($"{At.UtcTicks} {UnsubscribedAt.UtcTicks}");
         }
 
-        var content = EventJson.ComputeHash(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
+        var content = EventJson.ComputeHash(string.Join('\n', lines));
         var flag = At == default ? "undated" : IsGranted && GrantedAt is null ? "copied" : null;
         return json.Write("identify", $"{Source}-{Id}-{content:x16}", At == default ? defaultTime : At,
             new Actor

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Text;
 using Ecom.Import.Events;
 using Ecom.Import.Mappings;
 using Ecom.Import.Tables;
@@ -43,7 +42,7 @@ public sealed class SharedContacts
         }
     }
 
-    private static ulong Hash(string text) => EventJson.ComputeHash(Encoding.UTF8.GetBytes(text.ToLowerInvariant()));
+    private static ulong Hash(string text) => EventJson.ComputeHash(text.ToLowerInvariant());
 
     private void Observe(string? contact, ushort buyer)
     {

@@ -47,77 +47,69 @@ public sealed class EventJson(TimeSpan shift)
     /// <param name="at">When it happened.</param>
     /// <param name="actor">The actor of the event.</param>
     /// <param name="write">Writes the members of its properties or traits.</param>
-    /// <param name="writeOptional">
-    /// Writes further members that the content hash leaves out, so that it matches the hashes of earlier imports.
-    /// </param>
-    public PreparedEvent Write(string name, string id, DateTimeOffset at, Actor actor, Action<Utf8JsonWriter> write,
-        Action<Utf8JsonWriter>? writeOptional = null) => Serialize(name, id, at, actor, write, writeOptional, false);
+    public PreparedEvent Write(string name, string id, DateTimeOffset at, Actor actor, Action<Utf8JsonWriter> write) =>
+        Serialize(name, id, at, actor, write, isVersion: false);
 
     /// <summary>
     /// Writes an event that a later export may change. Its message id ends with a hash of its properties, so that
     /// ingestion does not drop a change as a duplicate.
     /// </summary>
-    public PreparedEvent WriteVersion(string name, string id, DateTimeOffset at, Actor actor,
-        Action<Utf8JsonWriter> write, Action<Utf8JsonWriter>? writeOptional = null) =>
-        Serialize(name, id, at, actor, write, writeOptional, true);
+    public PreparedEvent WriteVersion(
+        string name, string id, DateTimeOffset at, Actor actor, Action<Utf8JsonWriter> write) =>
+        Serialize(name, id, at, actor, write, isVersion: true);
 
-    private PreparedEvent Serialize(string name, string id, DateTimeOffset at, Actor actor,
-        Action<Utf8JsonWriter> write, Action<Utf8JsonWriter>? writeOptional, bool isVersion)
+    private PreparedEvent Serialize(
+        string name, string id, DateTimeOffset at, Actor actor, Action<Utf8JsonWriter> write, bool isVersion)
     {
         id = MessageId(id);
         _buffer.ResetWrittenCount();
-        int context, begin, end;
-        using (var json = new Utf8JsonWriter(_buffer))
+        using var json = new Utf8JsonWriter(_buffer);
+        var isTrack = name is not ("page" or "identify");
+        json.WriteStartObject();
+        json.WriteString("type", isTrack ? "track" : name);
+        Write(json, "event", isTrack ? name : null);
+        Write(json, "userId", actor.Customer);
+        Write(json, "anonymousId", actor.Visitor);
+        json.WriteString("timestamp", (at + shift).UtcDateTime);
+        json.WriteStartObject("context");
+        json.WriteBoolean("backfill", Backfill);
+        Write(json, "sessionId", actor.Session);
+        Write(json, "ip", actor.Ip);
+        var context = (int)(json.BytesCommitted + json.BytesPending);
+        WriteContext(json, actor.Context);
+        WriteContext(json, actor.Device is null ? [] : [new("device", "id", actor.Device)]);
+        json.WriteEndObject();
+        var properties = (int)(json.BytesCommitted + json.BytesPending);
+        json.WriteStartObject(name == "identify" ? "traits" : "properties");
+        write(json);
+        json.WriteEndObject();
+        json.Flush();
+
+        // A shop may state an order's campaign later than the order.
+        var content = _buffer.WrittenSpan[(actor.Context.Count > 0 ? context : properties)..];
+        json.WriteString("messageId", isVersion ? MessageId($"{id}-{ComputeHash(content):x16}") : id);
+        json.WriteEndObject();
+        json.Flush();
+        return new PreparedEvent(_buffer.WrittenSpan.ToArray(), id, at + shift);
+    }
+
+    private static void WriteContext(Utf8JsonWriter to, IReadOnlyList<ContextValue> values)
+    {
+        foreach (var parent in values.GroupBy(value => value.Parent))
         {
-            json.WriteStartObject();
-            json.WriteString("type", name is "page" or "identify" ? name : "track");
-            if (name is not ("page" or "identify"))
+            to.WriteStartObject(parent.Key);
+            foreach (var value in parent)
             {
-                json.WriteString("event", name);
+                to.WriteString(value.Name, value.Text);
             }
 
-            Write(json, "userId", actor.Customer);
-            Write(json, "anonymousId", actor.Visitor);
-            json.WriteString("timestamp", (at + shift).UtcDateTime);
-            json.WriteStartObject("context");
-            json.WriteBoolean("backfill", Backfill);
-            Write(json, "sessionId", actor.Session);
-            Write(json, "ip", actor.Ip);
-            context = (int)(json.BytesCommitted + json.BytesPending);
-            OptionalFields.WriteContext(json, actor.Context);
-            if (actor.Device is not null)
-            {
-                json.WriteStartObject("device");
-                json.WriteString("id", actor.Device);
-                json.WriteEndObject();
-            }
-
-            json.WriteEndObject();
-            begin = (int)(json.BytesCommitted + json.BytesPending);
-            json.WriteStartObject(name == "identify" ? "traits" : "properties");
-            write(json);
-            end = (int)(json.BytesCommitted + json.BytesPending);
-            writeOptional?.Invoke(json);
-            json.WriteEndObject();
-            json.Flush();
-
-            // A shop may state an order's campaign later than the order.
-            var content = _buffer.WrittenSpan[(actor.Context.Count > 0 ? context : begin)..];
-            json.WriteString("messageId", isVersion ? MessageId($"{id}-{ComputeHash(content):x16}") : id);
-            json.WriteEndObject();
+            to.WriteEndObject();
         }
-
-        return new PreparedEvent(_buffer.WrittenSpan.ToArray(), Lines: 0)
-        {
-            Id = id,
-            At = at + shift,
-            Content = ComputeHash([.. _buffer.WrittenSpan[begin..end], .. "}}"u8]),
-        };
     }
 
     /// <summary>Shortens an id to the length that ingestion accepts.</summary>
     public static string MessageId(string id) =>
-        id.Length <= MaxIdLength ? id : $"{id[..64]}-{ComputeHash(Encoding.UTF8.GetBytes(id)):x16}";
+        id.Length <= MaxIdLength ? id : $"{id[..64]}-{ComputeHash(id):x16}";
 
     /// <summary>Computes a 64-bit hash that is stable across runs.</summary>
     public static ulong ComputeHash(ReadOnlySpan<byte> bytes)
@@ -126,6 +118,9 @@ public sealed class EventJson(TimeSpan shift)
         SHA256.HashData(bytes, hash);
         return BitConverter.ToUInt64(hash);
     }
+
+    /// <inheritdoc cref="ComputeHash(ReadOnlySpan{byte})"/>
+    public static ulong ComputeHash(string text) => ComputeHash(Encoding.UTF8.GetBytes(text));
 
     /// <summary>Writes a string unless it is null.</summary>
     public static void Write(Utf8JsonWriter json, string name, string? value)

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using Ecom.Import.Customers;
 using Ecom.Import.Mappings;
@@ -77,8 +76,7 @@ public sealed class OtherEvents(EventJson json, People people)
     {
         // Events have no id in the file, so the same action, actor, product and time count as one event.
         var identity = $"{name}\n{at.UtcTicks}\n{actor.Customer}\n{actor.Visitor}\n{row[Targets.Product]}";
-        var source = row.Table.Mapping.Source ?? row.Table.Mapping.Name;
-        var id = $"{source}-{EventJson.ComputeHash(Encoding.UTF8.GetBytes(identity)):x16}";
+        var id = $"{row.Table.Source}-{EventJson.ComputeHash(identity):x16}";
         return json.Write(name, id, at, actor, to =>
         {
             WriteTexts(to, row, rows);
@@ -104,11 +102,7 @@ public sealed class OtherEvents(EventJson json, People people)
             CustomProperties.Write(to, row, errors);
         }) with
         {
-            Rows =
-            [
-                .. (_lists.Contains(name) ? rows : [row]).Select(one => new SourceRow(one.Table.Number, one.Line))
-                    .Distinct(),
-            ],
+            Rows = _lists.Contains(name) ? [.. rows.Select(one => one.Place).Distinct()] : [row.Place],
         };
     }
 

@@ -65,7 +65,7 @@ internal sealed class PaymentEvents(EventJson json, People people)
     private PreparedEvent WriteRefund(Record row, decimal amount, DateTimeOffset at)
     {
         var actor = new Actor { Visitor = $"payment-{row[Targets.Payment]}" };
-        var source = row.Table.Mapping.Source ?? row.Table.Mapping.Name;
+        var source = row.Table.Source;
         var id = row["refund"] ?? $"{row[Targets.Payment]}-refund";
         return json.WriteVersion("Order Refunded", $"{source}-{id}", at, actor, to =>
         {
@@ -77,10 +77,11 @@ internal sealed class PaymentEvents(EventJson json, People people)
             to.WriteBoolean("cumulative", row["refund"] is null);
             EventJson.Write(to, "currency", row.Currency());
             to.WriteNumber("total", amount);
-            EventJson.Write(to, "status", row["refund"] is not null && row.Flag("succeeded") is false ? "failed" : null);
+            var isFailed = row["refund"] is not null && row.Flag("succeeded") is false;
+            EventJson.Write(to, "status", isFailed ? "failed" : null);
         }) with
         {
-            Rows = [new SourceRow(row.Table.Number, row.Line)],
+            Rows = [row.Place],
         };
     }
 }

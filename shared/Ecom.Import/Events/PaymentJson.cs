@@ -9,24 +9,12 @@ namespace Ecom.Import.Events;
 /// </summary>
 public static class PaymentJson
 {
-    private static readonly (string Field, string Name)[] _texts =
+    // An event has these fields under the same names in snake case.
+    private static readonly string[] _texts =
     [
-        (Targets.Email, "email"),
-        ("phone", "phone"),
-        ("cardFingerprint", "card_fingerprint"),
-        ("cardScheme", "card_scheme"),
-        ("cardCountry", "card_country"),
-        ("cardBin", "card_bin"),
-        ("cardFunding", "card_funding"),
-        ("wallet", "wallet"),
-        ("providerRisk", "provider_risk"),
-        ("cvcResult", "cvc_result"),
-        ("threeDsResult", "three_ds_result"),
-        ("billingCountry", "billing_country"),
-        ("shippingCountry", "shipping_country"),
-        ("billingAddress", "billing_address"),
-        ("shippingAddress", "shipping_address"),
-        ("terminal", "terminal_id"),
+        Targets.Email, "phone", "cardFingerprint", "cardScheme", "cardCountry", "cardBin", "cardFunding", "wallet",
+        "providerRisk", "cvcResult", "threeDsResult", "billingCountry", "shippingCountry", "billingAddress",
+        "shippingAddress",
     ];
 
     /// <summary>Creates the payment event of an order.</summary>
@@ -65,7 +53,7 @@ public static class PaymentJson
     public static PreparedEvent Dispute(EventJson json, IReadOnlyList<Record> rows, DateTimeOffset at, Actor actor)
     {
         var id = rows.First(Targets.Payment)!;
-        return json.WriteVersion("Payment Disputed", $"{GetSource(rows)}-dispute-{id}", at, actor, to =>
+        return json.WriteVersion("Payment Disputed", $"{rows[0].Table.Source}-dispute-{id}", at, actor, to =>
         {
             to.WriteString("payment_id", id);
             EventJson.Write(to, "reason", rows.First("disputeReason"));
@@ -74,7 +62,7 @@ public static class PaymentJson
             EventJson.Write(to, "status", rows.First("disputeStatus"));
         }) with
         {
-            Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
+            Rows = [.. rows.Select(row => row.Place)],
         };
     }
 
@@ -125,21 +113,22 @@ public static class PaymentJson
         RowErrors errors, Action<Utf8JsonWriter> writeOwn)
     {
         var id = rows.First(Targets.Payment)!;
-        return json.Write("Payment Attempted", $"{GetSource(rows)}-payment-{id}", at, actor, to =>
+        return json.Write("Payment Attempted", $"{rows[0].Table.Source}-payment-{id}", at, actor, to =>
         {
             to.WriteString("payment_id", id);
             writeOwn(to);
             EventJson.Write(to, "gift_card_amount", rows.Number("giftCardAmount", errors));
             EventJson.Write(to, "avs_result", CombineAddressChecks(rows.First("avsResult"), rows.First("avsStreet")));
-            foreach (var (field, name) in _texts)
+            foreach (var field in _texts.Where(field => rows.With(field) is not null))
             {
-                EventJson.Write(to, name, rows.First(field));
+                to.WriteString(JsonNamingPolicy.SnakeCaseLower.ConvertName(field), rows.First(field));
             }
 
+            EventJson.Write(to, "terminal_id", rows.First("terminal"));
             WriteFields(to, rows);
         }) with
         {
-            Rows = [.. rows.Select(row => new SourceRow(row.Table.Number, row.Line))],
+            Rows = [.. rows.Select(row => row.Place)],
         };
     }
 
@@ -154,7 +143,4 @@ public static class PaymentJson
             JsonSerializer.Serialize(to, fields);
         }
     }
-
-    private static string GetSource(IReadOnlyList<Record> rows) =>
-        rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name;
 }

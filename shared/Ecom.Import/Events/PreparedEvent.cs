@@ -2,16 +2,12 @@ namespace Ecom.Import.Events;
 
 /// <summary>One event, ready to be sent.</summary>
 /// <param name="Json">The whole object, UTF-8.</param>
-/// <param name="Lines">The number of order lines in the event; 0 if it does not come from a file.</param>
-public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
+/// <param name="Id">Its message id, without the hash of a version.</param>
+/// <param name="At">Its time.</param>
+public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, string Id, DateTimeOffset At)
 {
-    /// <summary>Its message id.</summary>
-    public string Id { get; init; } = "";
-
-    public DateTimeOffset At { get; init; }
-
-    /// <summary>A hash of the content. A different hash under the same id means that the file has changed.</summary>
-    public ulong Content { get; init; }
+    /// <summary>The number of order lines in the event.</summary>
+    public int Lines { get; init; }
 
     /// <summary>Whether this is an order or a refund, which may differ in a later export.</summary>
     public bool IsOrderEvent { get; init; }
@@ -30,10 +26,9 @@ public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
     {
         to.Write(item.Json.Length);
         to.Write(item.Json.Span);
-        to.Write(item.Lines);
         to.Write(item.Id);
         to.Write(item.At.UtcTicks);
-        to.Write(item.Content);
+        to.Write(item.Lines);
         to.Write(item.IsOrderEvent);
         to.Write(item.Rows.Count);
         foreach (var row in item.Rows)
@@ -43,29 +38,14 @@ public sealed record PreparedEvent(ReadOnlyMemory<byte> Json, int Lines)
         }
     }
 
-    public static PreparedEvent Read(BinaryReader from)
-    {
-        var json = from.ReadBytes(from.ReadInt32());
-        return new PreparedEvent(json, from.ReadInt32())
+    public static PreparedEvent Read(BinaryReader from) =>
+        new(from.ReadBytes(from.ReadInt32()), from.ReadString(), new DateTimeOffset(from.ReadInt64(), TimeSpan.Zero))
         {
-            Id = from.ReadString(),
-            At = new DateTimeOffset(from.ReadInt64(), TimeSpan.Zero),
-            Content = from.ReadUInt64(),
+            Lines = from.ReadInt32(),
             IsOrderEvent = from.ReadBoolean(),
-            Rows = ReadRows(from),
+            Rows = [.. Enumerable.Range(0, from.ReadInt32())
+                .Select(_ => new SourceRow(from.Read7BitEncodedInt(), from.ReadInt32()))],
         };
-    }
-
-    private static SourceRow[] ReadRows(BinaryReader from)
-    {
-        var rows = new SourceRow[from.ReadInt32()];
-        for (var at = 0; at < rows.Length; at++)
-        {
-            rows[at] = new SourceRow(from.Read7BitEncodedInt(), from.ReadInt32());
-        }
-
-        return rows;
-    }
 }
 
 /// <summary>A row of a file.</summary>

@@ -5,40 +5,30 @@ public sealed class FieldWords
 {
     private const int MaxTranslated = 10_000;
 
-    private static readonly Dictionary<string, string> _none = [];
     private static readonly char[] _numbering = [.. "[(0123456789)]. -:"];
 
-    private readonly Dictionary<string, string> _words;
+    private readonly Dictionary<string, string> _words = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _translated = new(StringComparer.Ordinal);
 
-    private FieldWords(Dictionary<string, string> words) => _words = words;
-
-    public static FieldWords Empty => new([]);
-
-    /// <summary>Creates the translations of a field; null if its values are used unchanged.</summary>
-    // Common status words apply where the mapping does not define them.
-    public static FieldWords? Create(Mapping mapping, string target)
+    public FieldWords(Mapping mapping, string target)
     {
-        var own = mapping.Words.GetValueOrDefault(target);
+        // Common status words apply where the mapping does not define them.
         var isStatus = target is Targets.Status or Targets.PaymentStatus;
-        if (!isStatus && own is null)
+        var common = isStatus ? MappingFile.CommonOrders.Words[Targets.Status].AsEnumerable() : [];
+        foreach (var (word, meaning) in common.Concat(mapping.Words.GetValueOrDefault(target)?.AsEnumerable() ?? []))
         {
-            return null;
+            _words[Normalise(word)] = meaning;
         }
-
-        var common = MappingFile.CommonOrders.Words[Targets.Status];
-        var words = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (word, meaning) in isStatus ? common.Concat(own ?? _none) : own!)
-        {
-            words[Normalise(word)] = meaning;
-        }
-
-        return new FieldWords(words);
     }
 
     /// <summary>Returns the meaning of a word, or the word itself if the mapping does not define it.</summary>
-    public string? Translate(string word)
+    public string? Translate(string? word)
     {
+        if (word is null || _words.Count == 0)
+        {
+            return word;
+        }
+
         if (!_translated.TryGetValue(word, out var meaning))
         {
             meaning = _words.GetValueOrDefault(Normalise(word))

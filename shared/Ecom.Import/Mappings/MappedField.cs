@@ -4,40 +4,28 @@ using Ecom.Import.Tables;
 namespace Ecom.Import.Mappings;
 
 /// <summary>Locates the values of one field in a table and translates them.</summary>
-public sealed class MappedField
+/// <param name="choices">The indexes of its columns in order of preference. Those of one choice are joined.</param>
+internal sealed class MappedField(string target, int[][] choices, Mapping mapping)
 {
-    private readonly int[][] _choices;
-    private readonly Regex? _extract;
-    private readonly Regex? _capitals;
-    private readonly FieldWords? _words;
+    private readonly Regex? _extract = CreateRegex(mapping.Extract, target);
+    private readonly Regex? _capitals = CreateRegex(mapping.Capitals, target);
 
-    private MappedField(string target, int[][] choices, Mapping mapping)
-    {
-        Target = target;
-        _choices = choices;
-        _extract = CreateRegex(mapping.Extract, target);
-        _capitals = CreateRegex(mapping.Capitals, target);
-        _words = FieldWords.Create(mapping, target);
-        Always = mapping.Always.GetValueOrDefault(target);
-        (IsNumber, IsMoney) = (Targets.IsNumber(target), Targets.IsMoney(target));
-        (IsTime, IsId) = (Targets.IsTime(target), Targets.IsId(target));
-        IsOptional = OptionalFields.All.Contains(target);
-    }
+    public string Target { get; } = target;
 
-    public string Target { get; }
+    public bool IsNumber { get; } = Targets.IsNumber(target);
 
-    public bool IsNumber { get; }
+    public bool IsMoney { get; } = Targets.IsMoney(target);
 
-    public bool IsMoney { get; }
+    public bool IsTime { get; } = Targets.IsTime(target);
 
-    public bool IsTime { get; }
+    public bool IsId { get; } = Targets.IsId(target);
 
-    public bool IsId { get; }
+    public bool IsOptional { get; } = OptionalFields.All.Contains(target);
 
-    public bool IsOptional { get; }
+    public FieldWords Words { get; } = new(mapping, target);
 
     /// <summary>The default for rows without a value; null if there is none.</summary>
-    public string? Always { get; }
+    public string? Always { get; } = mapping.Always.GetValueOrDefault(target);
 
     /// <summary>Returns the fields of a mapping that a table has.</summary>
     /// <param name="mapping">The mapping.</param>
@@ -79,15 +67,12 @@ public sealed class MappedField
     }
 
     /// <summary>The indexes of the columns that the field reads, in order of preference.</summary>
-    public IEnumerable<int> Sources => _choices.SelectMany(columns => columns);
-
-    /// <summary>Returns whether the field reads a column.</summary>
-    public bool Reads(int column) => _choices.Any(columns => columns.Contains(column));
+    public IEnumerable<int> Sources => choices.SelectMany(columns => columns);
 
     /// <summary>Returns the raw value in a row; empty if there is none.</summary>
     public ReadOnlySpan<char> Read(TableReader row)
     {
-        foreach (var columns in _choices)
+        foreach (var columns in choices)
         {
             var value = columns is [var single] ? row[single] : Joined(row, columns);
             // Fixed-width exports pad their fields with NUL characters.
@@ -112,9 +97,6 @@ public sealed class MappedField
     public ReadOnlySpan<char> Unescape(ReadOnlySpan<char> value) =>
         value is ['\'', '=' or '+' or '-' or '@', ..]
         || (value is ['\'', >= '0' and <= '9', ..] && (IsId || IsNumber || IsTime)) ? value[1..] : value;
-
-    /// <summary>Returns the meaning of a word, or the word itself if the mapping does not define it.</summary>
-    public string? Translate(string? word) => _words is null || word is null ? word : _words.Translate(word);
 
     private string Joined(TableReader row, int[] columns)
     {

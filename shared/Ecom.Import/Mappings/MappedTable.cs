@@ -23,7 +23,6 @@ public sealed class MappedTable
     private readonly string[] _added;
     private readonly Regex? _fees;
     private readonly string? _headerCurrency;
-    private readonly Dictionary<string, bool> _feeCodes = new(StringComparer.Ordinal);
 
     // An object with several items has a row for each.
     private int _lastLeftOut;
@@ -58,11 +57,11 @@ public sealed class MappedTable
             .ToDictionary(name => name.Item.Trim('{', '}'), name => name.Index + _header.Length);
         _fields = [.. MappedField.CreateAll(mapping, columns, unpacked)];
         _headerCurrency = _fields.Where(field => field.IsMoney).OrderBy(field => !Targets.IsPrice(field.Target))
-            .SelectMany(field => names.Where((_, column) => field.Reads(column)))
+            .SelectMany(field => names.Where((_, column) => field.Sources.Contains(column)))
             .Select(name => ColumnName.Split(name).Currency).FirstOrDefault(currency => currency is not null)
             ?? TableHeader.FindCurrency(table, headerRow);
         NotRead = !mapping.IsCommon ? [] : [.. names.Index()
-            .Where(column => column.Item.Length > 0 && !_fields.Any(field => field.Reads(column.Index)))
+            .Where(column => column.Item.Length > 0 && !_fields.Any(field => field.Sources.Contains(column.Index)))
             .Select(column => column.Item)];
         _fees = mapping.Fees is { } fees
             ? new Regex(fees, RegexOptions.NonBacktracking | RegexOptions.IgnoreCase) : null;
@@ -75,6 +74,9 @@ public sealed class MappedTable
     public Mapping Mapping { get; }
 
     public int Number { get; }
+
+    /// <summary>The prefix of the message ids.</summary>
+    public string Source => Mapping.Source ?? Mapping.Name;
 
     /// <summary>Fields that the table has, in the order of a record's values.</summary>
     public IReadOnlyList<string> Fields { get; }
@@ -139,11 +141,11 @@ public sealed class MappedTable
 
     /// <summary>Returns the fields that are read from a column.</summary>
     public IEnumerable<string> GetFields(int column) =>
-        _fields.Where(field => field.Reads(column)).Select(field => field.Target);
+        _fields.Where(field => field.Sources.Contains(column)).Select(field => field.Target);
 
     /// <summary>Returns the raw and the translated value of a field.</summary>
     public (string? Raw, string? Translated) GetValue(string target, string?[] values) =>
-        _indexes.TryGetValue(target, out var at) ? (values[at], _fields[at].Translate(values[at])) : (null, null);
+        _indexes.TryGetValue(target, out var at) ? (values[at], _fields[at].Words.Translate(values[at])) : (null, null);
 
     /// <summary>The decimal separator, resolved once all rows have been read.</summary>
     public char DecimalSeparator { get; set; } = '.';
@@ -164,20 +166,7 @@ public sealed class MappedTable
     public string? ResolveCurrency(string? raw) => raw is null || raw == SharedSign ? Currency : raw;
 
     /// <summary>Whether a product code stands for postage or another fee.</summary>
-    public bool IsFee(string product)
-    {
-        if (_fees is null)
-        {
-            return false;
-        }
-
-        if (!_feeCodes.TryGetValue(product, out var isFee))
-        {
-            _feeCodes.Add(product, isFee = _fees.IsMatch(product));
-        }
-
-        return isFee;
-    }
+    public bool IsFee(string product) => _fees?.IsMatch(product) == true;
 
     /// <summary>Reads all non-blank rows.</summary>
     /// <param name="reject">Receives the line number and the reason for each unreadable row.</param>

@@ -9,22 +9,6 @@ public static class MappingCheck
 {
     private const int MaxScale = 10_000;
 
-    private static readonly Dictionary<string, string[]> _meanings = new(StringComparer.Ordinal)
-    {
-        [Targets.Status] = ["sale", "none", "refund"],
-        [Targets.PaymentStatus] = ["sale", "none", "refund"],
-        [Targets.Type] = ["sale", "none", "refund"],
-        ["active"] = ["yes", "no"],
-        ["available"] = ["yes", "no"],
-        ["hidden"] = ["yes", "no"],
-        ["unpublished"] = ["yes", "no"],
-        ["unsearchable"] = ["yes", "no"],
-        ["backorders"] = ["yes", "no"],
-        ["marketing"] = ["yes", "no", "unconfirmed"],
-        ["succeeded"] = ["yes", "no"],
-        ["disputed"] = ["yes", "no"],
-    };
-
     /// <exception cref="SetupException">A field, time zone, meaning or regular expression is invalid.</exception>
     public static void Validate(Mapping mapping, string path)
     {
@@ -33,37 +17,32 @@ public static class MappingCheck
         if (named.FirstOrDefault(target => !Targets.IsKnown(target)) is { } unknown)
         {
             var nearest = Targets.All.MinBy(known => new Levenshtein().Distance(known, unknown.ToLowerInvariant()));
-            throw new SetupException(
-                $"{path}, {mapping.Name}: there is no field '{unknown}'. The nearest is '{nearest}'.");
+            throw Invalid($"there is no field '{unknown}'. The nearest is '{nearest}'.");
         }
 
         if (mapping.Scale.Values.Any(factor => factor is <= 0 or > MaxScale)
             || mapping.DecimalSeparator is not (null or '.' or ','))
         {
-            throw new SetupException($"{path}, {mapping.Name}: a scale must be above 0 and at most {MaxScale}, and "
+            throw Invalid($"a scale must be above 0 and at most {MaxScale}, and "
                 + "decimalSeparator must be a point or a comma.");
         }
 
         _ = mapping.Dates is { } dates ? DateFormat.Parse(dates) : null;
         if (mapping.Ask?.Except(["amountPer", "discount", "tax"]).FirstOrDefault() is { } question)
         {
-            throw new SetupException(
-                $"{path}, {mapping.Name}: ask takes amountPer, discount and tax, not '{question}'.");
+            throw Invalid($"ask takes amountPer, discount and tax, not '{question}'.");
         }
 
         if (mapping.TimeZone is { } zone && !TimeZoneInfo.TryFindSystemTimeZoneById(zone, out _))
         {
-            throw new SetupException($"{path}, {mapping.Name}: '{zone}' is not a time zone such as Europe/Berlin.");
+            throw Invalid($"'{zone}' is not a time zone such as Europe/Berlin.");
         }
 
-        foreach (var (target, meanings) in _meanings)
+        foreach (var (target, words) in mapping.Words)
         {
-            var wrong = mapping.Words.GetValueOrDefault(target)?.Values
-                .FirstOrDefault(meaning => meaning.Length > 0 && !meanings.Contains(meaning));
-            if (wrong is not null)
+            if (GetMeanings(target) is { } known && words?.Values.Except(["", .. known]).FirstOrDefault() is { } wrong)
             {
-                throw new SetupException($"{path}, {mapping.Name}: a word of '{target}' means "
-                    + $"{string.Join(" or ", meanings)}, not '{wrong}'.");
+                throw Invalid($"a word of '{target}' means {string.Join(" or ", known)}, not '{wrong}'.");
             }
         }
 
@@ -76,10 +55,20 @@ public static class MappingCheck
             }
             catch (Exception exception) when (exception is ArgumentException or NotSupportedException)
             {
-                throw new SetupException(
-                    $"{path}, {mapping.Name}: '{expression}' is no regular expression ({exception.Message}).",
-                    exception);
+                throw Invalid($"'{expression}' is no regular expression ({exception.Message}).");
             }
         }
+
+        SetupException Invalid(string problem) => new($"{path}, {mapping.Name}: {problem}");
     }
+
+    // Returns null for a field whose words may mean anything.
+    private static string[]? GetMeanings(string target) => target switch
+    {
+        Targets.Status or Targets.PaymentStatus or Targets.Type => ["sale", "none", "refund"],
+        "active" or "available" or "hidden" or "unpublished" or "unsearchable" or "backorders" => ["yes", "no"],
+        "succeeded" or "disputed" => ["yes", "no"],
+        "marketing" => ["yes", "no", "unconfirmed"],
+        _ => null,
+    };
 }

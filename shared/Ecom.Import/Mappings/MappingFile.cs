@@ -72,16 +72,10 @@ public static class MappingFile
     private static Mapping[] ReadPresets()
     {
         var program = Assembly.GetExecutingAssembly();
-        var presets = new List<Mapping>();
-        foreach (var name in program.GetManifestResourceNames()
-            .Where(name => name.Contains(".Presets.", StringComparison.Ordinal)).Order(StringComparer.Ordinal))
-        {
-            using var preset = program.GetManifestResourceStream(name)!;
-            var mapping = JsonSerializer.Deserialize<Mapping>(preset, _json)!;
-            MappingCheck.Validate(mapping, name);
-            presets.Add(mapping);
-        }
-
+        var presets = program.GetManifestResourceNames()
+            .Where(name => name.Contains(".Presets.", StringComparison.Ordinal)).Order(StringComparer.Ordinal)
+            .Select(name => JsonSerializer.Deserialize<Mapping>(program.GetManifestResourceStream(name)!, _json)!)
+            .ToArray();
         return [.. presets.Select(mapping => Complete(mapping, presets, mapping.Name))];
     }
 

@@ -40,21 +40,6 @@ public static class OptionalFields
            select new ContextValue(one.Parent, one.Name, value),
     ];
 
-    /// <summary>Writes values into the open context of an event.</summary>
-    public static void WriteContext(Utf8JsonWriter to, IReadOnlyList<ContextValue> values)
-    {
-        foreach (var parent in values.GroupBy(value => value.Parent))
-        {
-            to.WriteStartObject(parent.Key);
-            foreach (var value in parent)
-            {
-                to.WriteString(value.Name, value.Text);
-            }
-
-            to.WriteEndObject();
-        }
-    }
-
     /// <summary>Writes affiliation, tax and shipping into the open properties of an order.</summary>
     public static void WriteOrder(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<Record> rows, decimal? tax)
     {

@@ -1,3 +1,5 @@
+using Ecom.Import.Events;
+
 namespace Ecom.Import.Mappings;
 
 /// <summary>A mapped row, with the raw value of each field.</summary>
@@ -13,6 +15,8 @@ public sealed class Record(MappedTable table, int line, RecordKind kind, string 
     public MappedTable Table => table;
 
     public int Line => line;
+
+    public SourceRow Place => new(table.Number, line);
 
     public RecordKind Kind => kind;
 

@@ -1,9 +1,10 @@
 using System.Collections.Frozen;
+using System.Text.Json;
 using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
-/// <summary>Parses record values as numbers, times and flags, and reports invalid values as errors.</summary>
+/// <summary>Parses record values as numbers, times and flags, and adds invalid ones to the errors, if any.</summary>
 public static class RecordValues
 {
     /// <summary>Larger numbers are ids in the wrong column, and their products would overflow.</summary>
@@ -20,7 +21,7 @@ public static class RecordValues
         .ToFrozenDictionary();
 
     /// <summary>Parses a number; null if it is missing or invalid.</summary>
-    public static decimal? Number(this Record row, string target, RowErrors errors)
+    public static decimal? Number(this Record row, string target, RowErrors? errors = null)
     {
         if (row[target] is not { } text)
         {
@@ -32,7 +33,7 @@ public static class RecordValues
             return row.Table.Mapping.Scale.TryGetValue(target, out var factor) ? number * factor : number;
         }
 
-        errors.Add(row, $"{target} '{text}' is not a number", target);
+        errors?.Add(row, $"{target} '{text}' is not a number", target);
         return null;
     }
 
@@ -54,7 +55,7 @@ public static class RecordValues
     }
 
     /// <summary>Parses a time; null if it is missing or invalid.</summary>
-    public static DateTimeOffset? Time(this Record row, string target, RowErrors errors)
+    public static DateTimeOffset? Time(this Record row, string target, RowErrors? errors = null)
     {
         if (row[target] is not { } text)
         {
@@ -66,24 +67,22 @@ public static class RecordValues
             return time.ToUniversalTime();
         }
 
-        errors.Add(row, $"{target} '{text}' is not a date", target);
+        errors?.Add(row, $"{target} '{text}' is not a date", target);
         return null;
     }
-
-    /// <summary>Parses a yes/no value; null if it is neither.</summary>
-    public static bool? Flag(this Record row, string target) => row[target] is { } text ? ParseFlag(text) : null;
 
     /// <summary>Parses a yes/no word; null if it is neither.</summary>
     public static bool? ParseFlag(string text) =>
         _flags.TryGetValue(TextFolding.Fold(CellValues.AsCode(text)), out var flag) ? flag : null;
 
-    /// <summary>Parses a yes/no value and reports any other value as an error.</summary>
-    public static bool? Flag(this Record row, string target, RowErrors errors)
+    /// <summary>Parses a yes/no value; null if it is missing or neither.</summary>
+    public static bool? Flag(this Record row, string target, RowErrors? errors = null)
     {
-        var flag = row.Flag(target);
-        if (flag is null && row[target] is { } text)
+        var text = row[target];
+        var flag = text is null ? null : ParseFlag(text);
+        if (flag is null && text is not null)
         {
-            errors.Add(row, $"{target} '{text}' is neither yes nor no; a mapping says what it means");
+            errors?.Add(row, $"{target} '{text}' is neither yes nor no; a mapping says what it means");
         }
 
         return flag;
@@ -120,13 +119,13 @@ public static class RecordValues
     public static string? First(this IReadOnlyList<Record> rows, string target) => rows.With(target)?[target];
 
     /// <summary>Parses the first value of a field as a number.</summary>
-    public static decimal? Number(this IReadOnlyList<Record> rows, string target, RowErrors errors) =>
+    public static decimal? Number(this IReadOnlyList<Record> rows, string target, RowErrors? errors = null) =>
         rows.With(target)?.Number(target, errors);
 
     /// <summary>
     /// Parses an order amount. Equal values in several rows count once, and differing values are summed.
     /// </summary>
-    public static decimal? Amount(this IReadOnlyList<Record> rows, string target, RowErrors errors)
+    public static decimal? Amount(this IReadOnlyList<Record> rows, string target, RowErrors? errors = null)
     {
         if (rows.With(target) is not { } first)
         {
@@ -138,6 +137,23 @@ public static class RecordValues
     }
 
     /// <summary>Parses the first value of a field as a time.</summary>
-    public static DateTimeOffset? Time(this IReadOnlyList<Record> rows, string target, RowErrors errors) =>
+    public static DateTimeOffset? Time(this IReadOnlyList<Record> rows, string target, RowErrors? errors = null) =>
         rows.With(target)?.Time(target, errors);
+
+    /// <summary>Parses the first value of a field as a JSON array.</summary>
+    /// <param name="members">What the objects must have, for the error.</param>
+    public static IEnumerable<T> List<T>(
+        this IReadOnlyList<Record> rows, string target, JsonSerializerOptions options, string members, RowErrors errors)
+    {
+        try
+        {
+            var items = rows.First(target) is { } json ? JsonSerializer.Deserialize<T?[]>(json, options) : null;
+            return items?.OfType<T>() ?? [];
+        }
+        catch (JsonException)
+        {
+            errors.Add(rows.With(target)!, $"the {target} are not a JSON array of objects with {members}");
+            return [];
+        }
+    }
 }

@@ -5,18 +5,10 @@ namespace Ecom.Import.Mappings;
 /// <summary>Collects the errors in the rows of one order, product, customer, payment or event.</summary>
 public sealed class RowErrors
 {
-    private readonly List<(Record Row, string Reason)> _found = [];
+    /// <summary>The errors, each with the field whose value is missing or unreadable, if that is the reason.</summary>
+    public List<(Record Row, string Reason, string? Field)> Found { get; } = [];
 
-    public IReadOnlyList<(Record Row, string Reason)> Found => _found;
-
-    /// <summary>The fields whose values were missing or unreadable.</summary>
-    public IEnumerable<(MappedTable Table, string Field)> Fields { get; private set; } = [];
-
-    public void Add(Record row, string reason, string? field = null)
-    {
-        _found.Add((row, reason));
-        Fields = field is null || Fields.Contains((row.Table, field)) ? Fields : [.. Fields, (row.Table, field)];
-    }
+    public void Add(Record row, string reason, string? field = null) => Found.Add((row, reason, field));
 }
 
 /// <summary>The rejected rows by table and line, which are written to a file for correction.</summary>
@@ -55,12 +47,13 @@ public sealed partial class RejectedRows
     /// <summary>Holds back all rows of an order, so that it can be corrected and sent complete.</summary>
     public void Add(IReadOnlyList<Record> rows, RowErrors errors)
     {
-        foreach (var (row, reason) in errors.Found)
+        foreach (var (row, reason, _) in errors.Found)
         {
             Add(row.Table.Number, row.Line, reason);
         }
 
-        foreach (var key in errors.Fields)
+        var fields = errors.Found.Where(one => one.Field is not null).Select(one => (one.Row.Table, one.Field!));
+        foreach (var key in fields.Distinct())
         {
             ByField[key] = ByField.GetValueOrDefault(key)
                 + rows.Where(row => row.Table == key.Table).DistinctBy(row => row.Line).Count();

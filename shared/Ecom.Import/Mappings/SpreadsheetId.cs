@@ -1,5 +1,5 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
+using Ecom.Import.Tables;
 
 namespace Ecom.Import.Mappings;
 
@@ -33,42 +33,27 @@ public static partial class SpreadsheetId
             return $"the id {id} is an error of a spreadsheet's formula";
         }
 
-        var point = id.IndexOfAny('.', ',');
-        if (point <= 0 || id[..point].ContainsAnyExceptInRange('0', '9'))
+        if (id is [_, .., '.' or ',', '0'] && !id[..^2].ContainsAnyExceptInRange('0', '9'))
         {
-            return null;
+            id = id[..^2];
         }
-
-        var fraction = id[(point + 1)..];
-        if (fraction is "0")
+        else if (id is [_, '.' or ',', ..] && Scientific().Match(id.ToString()) is { Success: true } found)
         {
-            id = id[..point];
-            return null;
-        }
+            // Fewer digits than the number has: the rest were dropped when the file was saved.
+            if (int.TryParse(found.Groups["power"].Value, out var power) && power > found.Groups["digits"].Length)
+            {
+                return $"the id {id} was shortened by a spreadsheet; export it as text";
+            }
 
-        var exponent = fraction.IndexOfAny('e', 'E');
-        if (exponent <= 0 || point != 1 || fraction[..exponent].ContainsAnyExceptInRange('0', '9')
-            || !int.TryParse(fraction[(exponent + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture,
-                out var zeros))
-        {
-            return null;
-        }
-
-        // Fewer digits than the number has: the rest were dropped when the file was saved.
-        if (zeros > exponent)
-        {
-            return $"the id {id} was shortened by a spreadsheet; export it as text";
-        }
-
-        // Rounding a fraction would merge different ids.
-        if (decimal.TryParse($"{id[0]}.{fraction}", NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            && decimal.IsInteger(number))
-        {
-            id = number.ToString("0", CultureInfo.InvariantCulture);
+            // Rounding a fraction would merge different ids.
+            id = NumberText.Read(id, id[1]) is { } number && decimal.IsInteger(number) ? $"{number:0}" : id;
         }
 
         return null;
     }
+
+    [GeneratedRegex(@"\A[0-9][.,](?<digits>[0-9]+)[eE](?<power>[-+]?[0-9]+)\z")]
+    private static partial Regex Scientific();
 
     // The format of a spreadsheet may add a fraction of zeros: 1,001.00.
     [GeneratedRegex(@"\A(?<whole>0|[1-9][0-9]{0,2}"

@@ -12,11 +12,10 @@ public static class Discounts
     /// Returns the line total if it is below quantity × price, which means that it is already discounted.
     /// </summary>
     public static decimal? LowerTotal(Record row, decimal amount) =>
-        row.Number(Targets.LinePrice, new RowErrors()) is { } total && Math.Abs(total) < amount
-            ? Math.Abs(total) : null;
+        row.Number(Targets.LinePrice) is { } total && Math.Abs(total) < amount ? Math.Abs(total) : null;
 
     /// <summary>Returns the discount of a line in percent; 0 if it has none.</summary>
-    public static decimal GetPercent(Record row, RowErrors errors) =>
+    public static decimal GetPercent(Record row, RowErrors? errors) =>
         ParsePercent(row, "lineDiscount") ?? ParsePercent(row, Targets.Discount)
             ?? ParsePercent(row, Targets.DiscountPercent) ?? Math.Abs(row.Number(Targets.DiscountPercent, errors) ?? 0);
 
@@ -24,7 +23,7 @@ public static class Discounts
     /// <param name="row">The line.</param>
     /// <param name="amount">The amount before discounts.</param>
     /// <param name="errors">Collects parse errors.</param>
-    public static decimal ApplyToLine(Record row, decimal amount, RowErrors errors)
+    public static decimal ApplyToLine(Record row, decimal amount, RowErrors? errors = null)
     {
         var share = GetPercent(row, errors);
         var discount = ParsePercent(row, "lineDiscount") is null

@@ -50,22 +50,7 @@ public sealed class OrderEvents(EventJson json)
         if ((order.IsSold && order.RefundAmount is not null)
             || order is { RefersToOrder: true, Returned.Count: 0, RefundedCharges: not 0 })
         {
-            var (id, at) = ($"{order.Source}-refund-{order.Id}", order.RefundedAt ?? order.PlacedAt);
-            yield return json.WriteVersion("Order Refunded", id, at, order.Actor, to =>
-            {
-                to.WriteString("refund_id", $"{order.Id}-refund");
-                to.WriteString("order_id", order.Id);
-                EventJson.Write(to, "currency", order.Currency);
-                EventJson.Write(to, "total", order.RefundAmount);
-                WriteRefundedShipping(to, order);
-                if (order.IsFullyRefunded && order.Sold.Count > 0)
-                {
-                    WriteLines(to, order, order.Sold);
-                }
-            }, WriteCumulative) with
-            {
-                Rows = GetSourceRows([], rows),
-            };
+            yield return WriteRefund(order) with { Rows = GetSourceRows([], rows) };
         }
     }
 
@@ -75,25 +60,19 @@ public sealed class OrderEvents(EventJson json)
     public Cancellation? Cancel(IReadOnlyList<Record> rows, Actor actor, bool isUnpaid)
     {
         // Ignore errors, because a cancelled order is skipped anyway.
-        if (rows.Time(Targets.Time, new RowErrors()) is not { } at)
+        if (rows.Time(Targets.Time) is not { } at)
         {
             return null;
         }
 
-        var (source, id) = (rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name, rows[0].Key);
-        return new Cancellation(
-            EventJson.MessageId($"{source}-{id}"),
-            json.WriteVersion(
-                "Order Cancelled",
-                $"{source}-cancel-{id}",
-                rows.Time(isUnpaid ? Targets.Updated : Targets.CancelTime, new RowErrors()) ?? at,
-                actor.ForOrderOf($"{at + json.Shift:O}"),
-                to => to.WriteString("order_id", id),
-                WriteDetails),
-            isUnpaid);
+        var id = $"{rows[0].Table.Source}-cancel-{rows[0].Key}";
+        var time = rows.Time(isUnpaid ? Targets.Updated : Targets.CancelTime) ?? at;
+        actor = actor.ForOrderOf($"{at + json.Shift:O}");
+        return new Cancellation(json.WriteVersion("Order Cancelled", id, time, actor, Write), isUnpaid);
 
-        void WriteDetails(Utf8JsonWriter to)
+        void Write(Utf8JsonWriter to)
         {
+            to.WriteString("order_id", rows[0].Key);
             WriteUpdateTime(to, OrderVersions.GetTime(rows));
             if (isUnpaid)
             {
@@ -106,8 +85,8 @@ public sealed class OrderEvents(EventJson json)
     /// <summary>Creates the event of an order that awaits its payment; null if it has no time or no buyer.</summary>
     public PreparedEvent? Announce(IReadOnlyList<Record> rows, Actor actor)
     {
-        var (source, id) = (rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name, rows[0].Key);
-        return actor.Customer is not null && rows.Time(Targets.Time, new RowErrors()) is { } at
+        var (source, id) = (rows[0].Table.Source, rows[0].Key);
+        return actor.Customer is not null && rows.Time(Targets.Time) is { } at
             ? json.Write("Order Pending", $"{source}-pending-{id}", at, actor, to => to.WriteString("order_id", id))
             : null;
     }
@@ -119,10 +98,10 @@ public sealed class OrderEvents(EventJson json)
         var updatedAt = OrderVersions.IsComplete(rows) ? OrderVersions.GetTime(rows) : null;
         var includedTax = order.Tax is null ? OptionalFields.ReadTax(order, rows) : null;
         return updatedAt is null && !StatedFacts.AreIn(order, rows)
-            ? json.Write("Order Completed", id, order.PlacedAt, order.Actor, WriteContent, WriteDetails)
-            : json.WriteVersion("Order Completed", id, order.PlacedAt, order.Actor, WriteContent, WriteDetails);
+            ? json.Write("Order Completed", id, order.PlacedAt, order.Actor, Write)
+            : json.WriteVersion("Order Completed", id, order.PlacedAt, order.Actor, Write);
 
-        void WriteContent(Utf8JsonWriter to)
+        void Write(Utf8JsonWriter to)
         {
             to.WriteString("order_id", order.Id);
             WriteOrder(to, order, rows, includedTax);
@@ -130,10 +109,6 @@ public sealed class OrderEvents(EventJson json)
             WriteGoods(to, order, order.Sold, line => StatedFacts.WriteLine(to, order, line, json.Shift));
             StatedFacts.WriteCharges(to, rows);
             to.WriteEndArray();
-        }
-
-        void WriteDetails(Utf8JsonWriter to)
-        {
             OptionalFields.WriteOrder(to, order, rows, includedTax);
             StatedFacts.WriteOrder(to, order, rows, json.Shift);
             PaymentJson.WriteIds(to, rows);
@@ -150,13 +125,6 @@ public sealed class OrderEvents(EventJson json)
         }
     }
 
-    // An export has the sum of an order's refunds, which the shop or its payment provider may also report singly.
-    private static void WriteCumulative(Utf8JsonWriter to)
-    {
-        to.WriteString("reported_by", "import");
-        to.WriteBoolean("cumulative", true);
-    }
-
     // If no refund lists goods, the one that completes a full refund returns all of them.
     private static IEnumerable<ShopRefund> GetRefunds(ShopOrder order) =>
         !order.IsFullyRefunded || order.Refunds.Any(refund => refund.Lines.Count > 0) ? order.Refunds
@@ -164,6 +132,19 @@ public sealed class OrderEvents(EventJson json)
             {
                 Lines = [.. order.Sold.Select(line => new RefundedLine(line.Product, line.Quantity, line.Price))],
             });
+
+    private PreparedEvent WriteRefund(ShopOrder order)
+    {
+        var (id, at) = ($"{order.Source}-refund-{order.Id}", order.RefundedAt ?? order.PlacedAt);
+        return json.WriteVersion("Order Refunded", id, at, order.Actor, to =>
+        {
+            to.WriteString("refund_id", $"{order.Id}-refund");
+            to.WriteString("order_id", order.Id);
+            EventJson.Write(to, "currency", order.Currency);
+            EventJson.Write(to, "total", order.RefundAmount);
+            WriteRefunded(to, order, order.IsFullyRefunded ? order.Sold : []);
+        });
+    }
 
     // A return on a separate document refers to no order.
     private PreparedEvent WriteReturn(ShopOrder order, IReadOnlyList<Record> rows)
@@ -177,17 +158,32 @@ public sealed class OrderEvents(EventJson json)
             EventJson.Write(to, "order_id", isOwn ? null : order.Id);
             EventJson.Write(to, "currency", order.Currency);
             EventJson.Write(to, "country", order.Country);
-            WriteRefundedShipping(to, order);
-            WriteLines(to, order, order.Returned);
-        }, isOwn ? null : WriteCumulative) with
+            WriteRefunded(to, order, order.Returned);
+        }) with
         {
             Lines = order.ReturnedLines,
             Rows = GetSourceRows(order.Returned, rows),
         };
     }
 
-    private static void WriteRefundedShipping(Utf8JsonWriter to, ShopOrder order) => EventJson.Write(
-        to, "shipping", order.RefundedCharges is > 0 and var back ? Math.Min(back, order.Shipping ?? back) : null);
+    private static void WriteRefunded(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines)
+    {
+        var charges = order.RefundedCharges ?? 0;
+        EventJson.Write(to, "shipping", charges > 0 ? Math.Min(charges, order.Shipping ?? charges) : null);
+        if (lines.Count > 0)
+        {
+            to.WriteStartArray("products");
+            WriteGoods(to, order, lines);
+            to.WriteEndArray();
+        }
+
+        // An export has the sum of an order's refunds, which the shop or its payment provider may also report singly.
+        if (!order.IsReturnDocument)
+        {
+            to.WriteString("reported_by", "import");
+            to.WriteBoolean("cumulative", true);
+        }
+    }
 
     private static void WriteOrder(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<Record> rows, decimal? includedTax)
     {
@@ -202,13 +198,6 @@ public sealed class OrderEvents(EventJson json)
         EventJson.Write(to, "discount", isDerived ? null : order.Discount);
         EventJson.Write(to, "shipping", order.Shipping);
         EventJson.Write(to, "tax", order.Tax);
-    }
-
-    private static void WriteLines(Utf8JsonWriter to, ShopOrder order, IReadOnlyList<ShopLine> lines)
-    {
-        to.WriteStartArray("products");
-        WriteGoods(to, order, lines);
-        to.WriteEndArray();
     }
 
     internal static void WriteGoods(
@@ -236,16 +225,11 @@ public sealed class OrderEvents(EventJson json)
         }
     }
 
-    private static SourceRow[] GetSourceRows(IReadOnlyList<ShopLine> lines, IReadOnlyList<Record> rows)
-    {
-        var ordered = lines.Select(line => line.Row).ToHashSet();
-        ordered.UnionWith(rows);
-        return [.. ordered.Select(row => new SourceRow(row.Table.Number, row.Line))];
-    }
+    private static SourceRow[] GetSourceRows(IReadOnlyList<ShopLine> lines, IReadOnlyList<Record> rows) =>
+        [.. lines.Select(line => line.Row).Union(rows).Select(row => row.Place)];
 }
 
 /// <summary>An order that a file lists as cancelled.</summary>
-/// <param name="Sale">The message id of the sale, if it was ever sent.</param>
 /// <param name="Event">The cancellation event.</param>
 /// <param name="IsUnpaid">Whether the order is only unpaid, which has no effect unless it was a sale before.</param>
-public sealed record Cancellation(string Sale, PreparedEvent Event, bool IsUnpaid);
+public sealed record Cancellation(PreparedEvent Event, bool IsUnpaid);

@@ -42,7 +42,7 @@ public sealed class OrderIntake(
         else if (ReturnRows.AddTo(_reader.ReadAbsent(returns, errors), returns, errors) is var order
             && errors.Found.Count == 0)
         {
-            figures.Add(order, returns, 0);
+            figures.Add(order, returns);
             AddEvents(order, returns);
         }
     }
@@ -59,69 +59,65 @@ public sealed class OrderIntake(
     {
         if (AreFromSeveralStores(group))
         {
-            figures.AddUnread(group.Count(OrderReader.IsLine));
+            figures.Lines += group.Count(OrderReader.IsLine);
             errors.Add(group[0], $"number {group[0].Key} stands for another order in each file: import the files of "
                 + "each store or till on their own");
             return;
         }
 
-        var newest = OrderVersions.SelectNewest(group);
-        if (newest.Count < group.Count)
+        var rows = WithoutRepeated(OrderVersions.SelectNewest(group));
+        figures.Lines += rows.Count(row => !row.IsRejected && OrderReader.IsLine(row));
+        if (rows.Count < group.Count)
         {
-            figures.RepeatedLines += group.Count(OrderReader.IsLine) - newest.Count(OrderReader.IsLine);
+            figures.RepeatedLines += group.Count(OrderReader.IsLine) - rows.Count(OrderReader.IsLine);
         }
 
-        var rows = WithoutRepeated(newest);
-        var lines = rows.Count(row => !row.IsRejected && OrderReader.IsLine(row));
         if (rows.FirstOrDefault(row => row.IsRejected) is { } rejected)
         {
-            figures.AddUnread(lines);
             errors.Add(rejected, "the row cannot be read");
-            return;
         }
-
-        if (IsReusedNumber(rows))
+        else if (IsReusedNumber(rows))
         {
-            figures.AddUnread(lines);
             errors.Add(rows[0], $"number {group[0].Key} stands for orders of several customers: name an order by two "
                 + "columns, as in \"order\": \"Date + Receipt No\" of a mapping, or in the answer column.order");
-            return;
         }
-
-        if (rows[0].Flag(Targets.Test) == true)
+        else if (rows[0].Flag(Targets.Test) == true)
         {
-            figures.AddUnsold(Targets.Test, lines);
-            return;
+            figures.AddUnsold(Targets.Test);
         }
+        else
+        {
+            AddByStatus(rows, returns, errors);
+        }
+    }
 
+    private void AddByStatus(IReadOnlyList<Record> rows, Record[] returns, RowErrors errors)
+    {
         var state = new OrderState(rows);
         if (state.Status == OrderState.None)
         {
-            Skip(rows, state, lines);
+            Skip(rows, state);
             if (rows[0].Table.Export.CountsCancelled && OrderState.AreCancelled(rows))
             {
-                Read(rows, returns, state, lines, errors);
+                Read(rows, returns, state, errors);
             }
-
-            return;
         }
-
-        // The owner must see the orders to check the columns, before the statuses are explained.
-        if (state.Status is not (null or OrderState.Sale or OrderState.Refund) && !rows[0].Table.IsProvisional)
+        else if (state.Status is null or OrderState.Sale or OrderState.Refund || rows[0].Table.IsProvisional)
         {
-            figures.AddUnread(lines);
+            // The owner must see the orders to check the columns, before the statuses are explained.
+            Read(rows, returns, state, errors);
+        }
+        else
+        {
             errors.Add(state.StatusSource!.Value.Row,
                 $"status '{state.Status}' is not known; a mapping says whether it means sale, none or refund");
-            return;
         }
-
-        Read(rows, returns, state, lines, errors);
     }
 
-    private void Skip(IReadOnlyList<Record> rows, OrderState state, int lines)
+    private void Skip(IReadOnlyList<Record> rows, OrderState state)
     {
         var actor = people.GetActor(rows, $"order-{rows[0].Key}");
-        figures.AddUnsold(state.StatusSource!.Value.Word.ToLowerInvariant(), lines);
+        figures.AddUnsold(state.StatusSource!.Value.Word.ToLowerInvariant());
         var isUnpaid = OrderState.AreUnpaid(rows);
         if ((isUnpaid || OrderState.AreCancelled(rows)) && _events.Cancel(rows, actor, isUnpaid) is { } cancellation)
         {
@@ -134,7 +130,7 @@ public sealed class OrderIntake(
         }
     }
 
-    private void Read(IReadOnlyList<Record> rows, Record[] returns, OrderState state, int lines, RowErrors errors)
+    private void Read(IReadOnlyList<Record> rows, Record[] returns, OrderState state, RowErrors errors)
     {
         var order = ReturnRows.AddTo(_reader.Read(rows, state, errors), returns, errors);
         if (order.IsFree && rows[0].Table.Has(Targets.Price) && !People.HasIdentity(rows))
@@ -157,14 +153,14 @@ public sealed class OrderIntake(
             : null;
         if (errors.Found.Count > 0)
         {
-            figures.AddUnread(lines);
             return;
         }
 
         var giftCards = order.Sold
             .Where(line => StatedFacts.IsGiftCard(line.Row) || catalogue.IsGiftCard(line.Product));
-        figures.Add(order, rows, lines, giftCards.Sum(line => line.Amount));
-        figures.IdenticalLines += lines - rows.Where(OrderReader.IsLine).Distinct(Record.SameContent).Count();
+        figures.Add(order, rows, giftCards.Sum(line => line.Amount));
+        var lines = rows.Where(OrderReader.IsLine).ToArray();
+        figures.IdenticalLines += lines.Length - lines.Distinct(Record.SameContent).Count();
         catalogue.AddSale(order);
         people.Facts.Add(order.Actor.Customer, rows, order.PlacedAt);
         AddEvents(order, rows);
@@ -238,11 +234,6 @@ public sealed class OrderIntake(
         if (last.RepeatedRows == RepeatedRows.Drop && rows.Count > 1)
         {
             rows = [.. rows.Distinct(Record.SameContent)];
-        }
-
-        if (rows.Count < group.Count)
-        {
-            figures.RepeatedLines += group.Count(OrderReader.IsLine) - rows.Count(OrderReader.IsLine);
         }
 
         return rows;

@@ -22,8 +22,7 @@ public sealed class OrderLineReader(Catalogue catalogue)
         }
 
         if (lines.Length > 0 && (lines.All(line => line is { Quantity: > 0, Amount: < 0 })
-            || (lines.All(line => line is { Quantity: > 0, Amount: > 0 })
-                && rows.Number("total", new RowErrors()) < 0)))
+            || (lines.All(line => line is { Quantity: > 0, Amount: > 0 }) && rows.Number("total") < 0)))
         {
             // This credit note has negative amounts instead of negative quantities.
             lines = [.. lines.Select(line => line with { Quantity = -line.Quantity, Amount = Math.Abs(line.Amount) })];
@@ -35,16 +34,17 @@ public sealed class OrderLineReader(Catalogue catalogue)
     // Some programs put a summary row above the lines, with the buyer and the total quantity or price.
     private static Record? FindSummaryRow(IReadOnlyList<Record> rows)
     {
-        var (first, ignored) = (rows[0], new RowErrors());
-        var lines = rows.Skip(1);
-        return rows.Count > 2 && first[Targets.Product] is null && first[Targets.Name] is null
-            && lines.All(row => row[Targets.Product] is not null)
-            && (first.Number(Targets.Quantity, ignored) is { } pieces
-                ? pieces == lines.Sum(row => row.Number(Targets.Quantity, ignored))
-                : first.Number(Targets.Price, ignored) is { } price
-                    && price == lines.Sum(
-                        row => row.Number(Targets.Quantity, ignored) * row.Number(Targets.Price, ignored)))
-                    ? first : null;
+        var (first, lines) = (rows[0], rows.Skip(1));
+        if (rows.Count <= 2 || (first[Targets.Product] ?? first[Targets.Name]) is not null
+            || lines.Any(row => row[Targets.Product] is null))
+        {
+            return null;
+        }
+
+        var isSum = first.Number(Targets.Quantity) is { } pieces
+            ? pieces == lines.Sum(row => row.Number(Targets.Quantity))
+            : first.Number(Targets.Price) == lines.Sum(row => row.Number(Targets.Quantity) * row.Number(Targets.Price));
+        return isSum ? first : null;
     }
 
     // Some programs list a product with variants twice: once with its price, and once as the variant at 0.
@@ -93,7 +93,7 @@ public sealed class OrderLineReader(Catalogue catalogue)
             Amount = paid,
             IncludedDiscount = row[Targets.LinePrice] is null ? 0 : price - paid,
             ColumnDiscount = total is null ? price - paid : 0,
-            ListPrice = row.Number("listPrice", row.Table.Mapping.IsCommon ? new RowErrors() : errors),
+            ListPrice = row.Number("listPrice", row.Table.Mapping.IsCommon ? null : errors),
             Cost = row.Number("cost", errors),
         };
     }
@@ -120,7 +120,7 @@ public sealed class OrderLineReader(Catalogue catalogue)
 
         // A unit price of 10.00 with a line total of -10.00 is a return.
         if (row[Targets.Type] == OrderState.Refund
-            || (row.Number(Targets.Price, new RowErrors()) > 0 && row.Number(Targets.LinePrice, new RowErrors()) < 0))
+            || (row.Number(Targets.Price) > 0 && row.Number(Targets.LinePrice) < 0))
         {
             quantity = -Math.Abs(quantity.Value);
         }

@@ -55,7 +55,7 @@ public sealed class OrderReader(People people, Catalogue catalogue)
     public ShopOrder ReadAbsent(IReadOnlyList<Record> returns, RowErrors errors) => new()
     {
         Id = returns[0].Key,
-        Source = returns[0].Table.Mapping.Source ?? returns[0].Table.Mapping.Name,
+        Source = returns[0].Table.Source,
         PlacedAt = Earliest(returns, errors),
         Actor = people.GetActor(returns, $"order-{returns[0].Key}"),
         Currency = returns.Currency(),
@@ -84,7 +84,7 @@ public sealed class OrderReader(People people, Catalogue catalogue)
         return new ShopOrder
         {
             Id = first.Key,
-            Source = first.Table.Mapping.Source ?? first.Table.Mapping.Name,
+            Source = first.Table.Source,
             PlacedAt = Earliest(refunds.Length > 0 ? [.. rows.Except(refunds).DefaultIfEmpty(first)] : rows, errors),
             Actor = people.GetActor(rows, $"order-{first.Key}"),
             Sold = [.. sold.Where(line => line.Amount >= 0)],

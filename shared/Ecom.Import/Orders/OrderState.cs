@@ -72,15 +72,11 @@ public sealed partial class OrderState
             || _cancelled.Contains(ColumnName.Normalise(FieldWords.TrimNumber(GetRawStatus(row)))));
     }
 
-    /// <summary>Returns whether a status means that an order will never become a sale.</summary>
-    public static bool IsFinal(string word) =>
-        ColumnName.Normalise(word) is var key && (_cancelled.Contains(key) || _failed.Contains(key));
-
     /// <summary>Returns whether the rows show an entire order as pending, on hold or failed at a known time.</summary>
     public static bool AreUnpaid(IReadOnlyList<Record> rows) =>
         rows.Select(GetStatus).OfType<string>().Distinct().ToArray() is [None]
         && rows.Any(row => row[Targets.Type] is not (Refund or None))
-        && (rows.Time(Targets.Updated, new RowErrors()) is not null || rows[0].Table.Export.ReplacesOrders)
+        && (rows.Time(Targets.Updated) is not null || rows[0].Table.Export.ReplacesOrders)
         && !AreCancelled(rows) && OrderVersions.IsComplete(rows);
 
     /// <summary>Returns whether a row is neither a sale nor a return, such as postage or a cancelled line.</summary>
@@ -105,7 +101,7 @@ public sealed partial class OrderState
     private static Record? FindCancellation(IReadOnlyList<Record> rows) =>
         rows.With(Targets.CancelTime) is { } row && GetStatus(row) != Refund
             && (row[Targets.Refunds] ?? row[Targets.Entries]) is null
-            && rows.Number("refunded", new RowErrors()) is null or 0 ? row : null;
+            && rows.Number("refunded") is null or 0 ? row : null;
 
     [GeneratedRegex(
         @"\bcod\b|on.delivery|nachnahme|la livraison|contra.?(reembolso|entrega)|contrassegno|rembours|pobrani"

@@ -14,8 +14,7 @@ public static class OrderVersions
         var table = rows[0].Table;
         var written = table.Table.ModifiedAt;
         return table.Export.ReplacesOrders ? written
-            : rows.Time(Targets.Updated, new RowErrors())
-                ?? (table.Export.LatestTime > written ? written : table.Export.LatestTime);
+            : rows.Time(Targets.Updated) ?? (table.Export.LatestTime > written ? written : table.Export.LatestTime);
     }
 
     /// <summary>Returns whether the rows have all lines of the order. Those of a filtered export do not.</summary>
@@ -47,25 +46,24 @@ public static class OrderVersions
     // Exports differ in whether their prices include discounts and tax, so any of these sums may match.
     private static bool AddsUp(IReadOnlyList<Record> rows)
     {
-        var errors = new RowErrors();
-        var subtotal = rows.Number("subtotal", errors);
-        var paid = rows.Number("total", errors) - Amount("shipping") - Amount(OptionalFields.Shipping);
+        var subtotal = rows.Number("subtotal");
+        var paid = rows.Number("total") - Amount("shipping") - Amount(OptionalFields.Shipping);
         if (subtotal is null && paid is null)
         {
             return false;
         }
 
         var lines = rows.Where(row => OrderReader.IsLine(row) && row[Targets.Type] is not ("none" or "refund"))
-            .Select(row => (Row: row, Units: row.Number(Targets.Quantity, errors) ?? 1))
-            .Select(line => (line.Row, line.Units, Total: line.Row.Number(Targets.LinePrice, errors),
-                Gross: line.Row.Number(Targets.Price, errors) * line.Units)).ToArray();
+            .Select(row => (Row: row, Units: row.Number(Targets.Quantity) ?? 1))
+            .Select(line => (line.Row, line.Units, Total: line.Row.Number(Targets.LinePrice),
+                Gross: line.Row.Number(Targets.Price) * line.Units)).ToArray();
         var gross = lines.Sum(line => line.Gross ?? line.Total ?? 0);
-        var net = lines.Sum(line => line.Total ?? Discounts.ApplyToLine(line.Row, line.Gross ?? 0, errors));
+        var net = lines.Sum(line => line.Total ?? Discounts.ApplyToLine(line.Row, line.Gross ?? 0));
         decimal[] sums = [net, net - Amount(Targets.Discount), gross - Amount(Targets.Discount)];
         decimal?[] stated = [subtotal, paid, paid - Amount("tax") - Amount(OptionalFields.Tax)];
         var rounding = Cent * Math.Max(1, lines.Sum(line => line.Units) / 2);
         return stated.OfType<decimal>().Any(amount => sums.Any(sum => Math.Abs(amount - sum) <= rounding));
 
-        decimal Amount(string target) => Math.Abs(rows.Amount(target, errors) ?? 0);
+        decimal Amount(string target) => Math.Abs(rows.Amount(target) ?? 0);
     }
 }

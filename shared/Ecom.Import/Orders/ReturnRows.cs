@@ -14,7 +14,8 @@ public static class ReturnRows
     /// <summary>Returns those rows of an order that are refunds.</summary>
     public static Record[] Find(IReadOnlyList<Record> rows)
     {
-        var soldAt = new Lazy<DateTimeOffset?>(() => rows.Where(row => GetAmount(row) > 0).Min(GetTime));
+        var soldAt = new Lazy<DateTimeOffset?>(
+            () => rows.Where(row => GetAmount(row) > 0).Min(row => row.Time(Targets.Time)));
         return [.. rows.Where(row => IsReturn(row) || IsNegativeRow(row, soldAt))];
     }
 
@@ -38,8 +39,7 @@ public static class ReturnRows
         return total == 0 || total < (order.Refunded ?? order.Returned.Sum(line => line.Amount)) ? order : order with
         {
             Refunds = refunds, Refunded = total, Returned = [], IsRefunded = false, RefersToOrder = !order.IsSold,
-            RefundSource = !IsReturn(rows[0]) ? NegativeRows
-                : rows[0].Table.Mapping.Source ?? rows[0].Table.Mapping.Name,
+            RefundSource = !IsReturn(rows[0]) ? NegativeRows : rows[0].Table.Source,
         };
     }
 
@@ -57,20 +57,15 @@ public static class ReturnRows
 
         return !table.Has(Targets.Price) && !table.Has(Targets.LinePrice)
             ? table.Has(Targets.Product) || soldAt.Value is not null
-            : GetNumber(row, Targets.Quantity) == 0
-                || ((GetOrderAmount(row) < 0 || GetNumber(row, Targets.Quantity) is not < 0)
-                    && GetTime(row) - soldAt.Value > _checkout);
+            : row.Number(Targets.Quantity) == 0
+                || ((GetOrderAmount(row) < 0 || row.Number(Targets.Quantity) is not < 0)
+                    && row.Time(Targets.Time) - soldAt.Value > _checkout);
     }
 
-    private static DateTimeOffset? GetTime(Record row) => row.Time(Targets.Time, new RowErrors());
-
-    private static decimal? GetNumber(Record row, string target) =>
-        row[target] is null ? null : row.Number(target, new RowErrors());
-
-    private static decimal? GetOrderAmount(Record row) => GetNumber(row, "total") ?? GetNumber(row, "subtotal");
+    private static decimal? GetOrderAmount(Record row) => row.Number("total") ?? row.Number("subtotal");
 
     private static decimal? GetAmount(Record row) => GetOrderAmount(row) is < 0 and var amount ? amount
-        : GetNumber(row, Targets.Price) ?? GetNumber(row, Targets.LinePrice) ?? GetOrderAmount(row);
+        : row.Number(Targets.Price) ?? row.Number(Targets.LinePrice) ?? GetOrderAmount(row);
 
     // Such a row may repeat the goods of its order. Only a negative quantity says what came back.
     private static ShopRefund ReadNegative(ShopOrder order, string id, Record[] rows, RowErrors errors)
@@ -78,15 +73,15 @@ public static class ReturnRows
         var areLines = rows[0].Table.Has(Targets.Product) && rows[0].Table.Mapping.Packed is null;
         var amount = GetOrderAmount(rows[0]) is not < 0
             ? rows.Sum(row => GetAmount(row) * (row[Targets.Price] is null ? 1
-                : Math.Max(1, GetNumber(row, Targets.Quantity) ?? 1)))
+                : Math.Max(1, row.Number(Targets.Quantity) ?? 1)))
             : rows.DistinctBy(row => areLines ? 0 : row.Line).Sum(GetOrderAmount);
-        var back = Array.FindAll(rows, row => GetNumber(row, Targets.Quantity) < 0 && row[Targets.Product] is not null);
-        var units = back.Sum(row => GetNumber(row, Targets.Quantity));
+        var back = Array.FindAll(rows, row => row.Number(Targets.Quantity) < 0 && row[Targets.Product] is not null);
+        var units = back.Sum(row => row.Number(Targets.Quantity));
         return new ShopRefund($"{order.Id}-{id}", rows.Time(Targets.Time, errors), -amount ?? 0)
         {
             Lines = Array.ConvertAll(back, row => new RefundedLine(
                 ShopLine.ToProductId(row[Targets.Product]!),
-                -GetNumber(row, Targets.Quantity) ?? 0,
+                -row.Number(Targets.Quantity) ?? 0,
                 amount / units ?? 0)),
         };
     }

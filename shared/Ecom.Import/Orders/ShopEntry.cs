@@ -37,31 +37,12 @@ public sealed record ShopEntry(DateTimeOffset? At, string Action, string Kind, d
 
     /// <summary>Reads the entries that the rows of an order list, with the product ids of their variants.</summary>
     public static ShopEntry[] Read(
-        IReadOnlyList<Record> rows, IReadOnlyDictionary<string, string> idsByVariant, RowErrors errors)
-    {
-        if (rows.With(Targets.Entries) is not { } row)
-        {
-            return [];
-        }
-
-        try
-        {
-            var entries = JsonSerializer.Deserialize<ShopEntry?[]>(row[Targets.Entries]!, _json) ?? [];
-            return
-            [
-                .. entries.OfType<ShopEntry>().Select(entry => entry with
-                {
-                    ProductId = idsByVariant.GetValueOrDefault(entry.VariantId ?? "") ?? entry.ProductId,
-                    VariantId = null,
-                }),
-            ];
-        }
-        catch (JsonException)
-        {
-            errors.Add(row, "the entries are not a JSON array of objects with an action, a kind and a net amount");
-            return [];
-        }
-    }
+        IReadOnlyList<Record> rows, IReadOnlyDictionary<string, string> idsByVariant, RowErrors errors) =>
+    [
+        .. from entry in rows.List<ShopEntry>(Targets.Entries, _json, "an action, a kind and a net amount", errors)
+           let product = idsByVariant.GetValueOrDefault(entry.VariantId ?? "") ?? entry.ProductId
+           select entry with { ProductId = product, VariantId = null },
+    ];
 
     /// <summary>Writes entries into the open properties of an order.</summary>
     public static void Write(Utf8JsonWriter to, IEnumerable<ShopEntry> entries, TimeSpan shift)

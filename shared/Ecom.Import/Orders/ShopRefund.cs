@@ -43,24 +43,11 @@ public sealed record ShopRefund(string? Id, DateTimeOffset? Time, decimal Amount
             ? JsonSerializer.Serialize(all, _json) : null;
 
     /// <summary>Reads the refunds that the rows of an order list.</summary>
-    public static ShopRefund[] Read(IReadOnlyList<Record> rows, RowErrors errors)
-    {
-        if (rows.With(Targets.Refunds) is not { } row)
-        {
-            return [];
-        }
-
-        try
-        {
-            return [.. JsonSerializer.Deserialize<ShopRefund?[]>(row[Targets.Refunds]!, _json)!.OfType<ShopRefund>()
-                .Select((refund, index) => refund with { Id = refund.Id ?? $"{row.Key}-{index + 1}" })];
-        }
-        catch (JsonException)
-        {
-            errors.Add(row, "the refunds are not a JSON array of objects with an id and an amount");
-            return [];
-        }
-    }
+    public static ShopRefund[] Read(IReadOnlyList<Record> rows, RowErrors errors) =>
+    [
+        .. rows.List<ShopRefund>(Targets.Refunds, _json, "an id and an amount", errors)
+            .Select((refund, index) => refund with { Id = refund.Id ?? $"{rows[0].Key}-{index + 1}" }),
+    ];
 
     /// <summary>Gives the goods the product ids of their variants.</summary>
     public ShopRefund WithProducts(IReadOnlyDictionary<string, string> idsByVariant) => this with
@@ -77,9 +64,9 @@ public sealed record ShopRefund(string? Id, DateTimeOffset? Time, decimal Amount
         EventJson json, string source, string orderId, string? currency, Actor actor, DateTimeOffset defaultTime)
     {
         var (id, at) = ($"{source}-refund-{orderId}-{Id}", Time ?? defaultTime);
-        return UpdatedAt is { } updated
-            ? json.WriteVersion("Order Refunded", id, at, actor, Write, to => to.WriteString("updated_at", updated))
-            : json.Write("Order Refunded", id, at, actor, Write);
+        return UpdatedAt is null
+            ? json.Write("Order Refunded", id, at, actor, Write)
+            : json.WriteVersion("Order Refunded", id, at, actor, Write);
 
         void Write(Utf8JsonWriter to)
         {
@@ -97,6 +84,11 @@ public sealed record ShopRefund(string? Id, DateTimeOffset? Time, decimal Amount
             {
                 to.WritePropertyName("products");
                 JsonSerializer.Serialize(to, Lines.OfType<RefundedLine>().Select(line => line.ToJson()), _json);
+            }
+
+            if (UpdatedAt is { } updated)
+            {
+                to.WriteString("updated_at", updated);
             }
         }
     }

@@ -59,7 +59,7 @@ internal static class StatedFacts
         EventJson.Write(to, "line_tax", tax ?? (order.Tax > 0 && row.Flag("taxable") is false ? 0 : null));
         EventJson.Write(to, "tax_rate", OptionalFields.ReadNumber(row, "taxRate"));
         WriteKind(to, row);
-        if ((row.Time("addedTime", new RowErrors()) ?? row.Time("exchangeTime", new RowErrors())) is { } at)
+        if ((row.Time("addedTime") ?? row.Time("exchangeTime")) is { } at)
         {
             to.WriteString("added_at", (at + shift).UtcDateTime);
             to.WriteBoolean("estimated", row["addedTime"] is null);
@@ -97,8 +97,8 @@ internal static class StatedFacts
                 [("tip", Amount: Read(rows, "tip"), null), ("fee", Amount: Read(rows, "fee"), Read(rows, "feeTax"))])
             .Where(charge => charge.Amount > 0);
 
-    public static decimal? GetAmount(Record row) => row.Number(Targets.LinePrice, new RowErrors())
-        ?? (row.Number(Targets.Price, new RowErrors()) * (row.Number(Targets.Quantity, new RowErrors()) ?? 1));
+    public static decimal? GetAmount(Record row) => row.Number(Targets.LinePrice)
+        ?? (row.Number(Targets.Price) * (row.Number(Targets.Quantity) ?? 1));
 
     public static decimal? ReadDeductedGiftCards(IReadOnlyList<Record> rows) => Read(rows, "giftCardDeducted");
 
@@ -111,7 +111,7 @@ internal static class StatedFacts
     }
 
     private static decimal? GetTax(Record row) =>
-        row.Number("lineTax", new RowErrors()) ?? OptionalFields.ReadNumber(row, "includedLineTax");
+        row.Number("lineTax") ?? OptionalFields.ReadNumber(row, "includedLineTax");
 
     private static decimal? Read(IReadOnlyList<Record> rows, string field) =>
         rows.With(field) is { } row ? OptionalFields.ReadNumber(row, field) : null;

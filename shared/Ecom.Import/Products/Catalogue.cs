@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
@@ -254,13 +255,6 @@ public sealed class Catalogue
         return id;
     }
 
-    private CatalogueItem GetOrAdd(string id)
-    {
-        if (!_items.TryGetValue(id, out var item))
-        {
-            _items.Add(id, item = new CatalogueItem());
-        }
-
-        return item;
-    }
+    private CatalogueItem GetOrAdd(string id) =>
+        CollectionsMarshal.GetValueRefOrAddDefault(_items, id, out _) ??= new();
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using Ecom.Import.Events;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
@@ -10,7 +9,7 @@ internal sealed record ProductOrigin(Record Row, string Code, string? Name)
 {
     /// <summary>Returns the alias by which later imports find a product that shares its SKU.</summary>
     public static string GetAlias(string code, string name) =>
-        $"name:{EventJson.ComputeHash(Encoding.UTF8.GetBytes($"{code}\n{name}".ToUpperInvariant())):x16}";
+        $"name:{EventJson.ComputeHash($"{code}\n{name}".ToUpperInvariant()):x16}";
 
     /// <summary>Returns whether a row of the same file lists another product, rather than another location.</summary>
     public bool IsOtherThan(ProductOrigin other) => Row.Table == other.Row.Table

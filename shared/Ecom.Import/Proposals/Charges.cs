@@ -126,7 +126,7 @@ internal static class Charges
         }
 
         bool Matters() => column.HasAmounts && !hasTotal && !(draft[TaxesIncluded]?.Words is { Count: > 0 } stated
-            && stated.Select(Words.Translate(draft.Mapping, TaxesIncluded).Translate).All(one => one is "yes" or "no"));
+            && stated.Select(new FieldWords(draft.Mapping, TaxesIncluded).Translate).All(one => one is "yes" or "no"));
     }
 
     private static void SetDiscount(MappingDraft draft, SampledColumn column, string meaning)

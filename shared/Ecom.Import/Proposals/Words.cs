@@ -28,17 +28,17 @@ internal static class Words
 
     /// <summary>Returns whether a column has names of behaviour, such as "view" and "cart".</summary>
     public static bool HoldsEvents(SampledColumn column) =>
-        Translate(MappingFile.Presets.Single(one => one.Name == "events"), Targets.Event) is var events
+        new FieldWords(MappingFile.Presets.Single(one => one.Name == "events"), Targets.Event) is var events
         && column.Words.Any(
             word => events.Translate(word) is "Product Viewed" or "Product Added" or "Product Clicked" or "page")
         && column.Filled.Count(word => events.Translate(word) != word) * 2 > column.Filled.Length;
 
     /// <summary>Returns whether a column tells sales from credit notes, rather than shirts from mugs.</summary>
     public static bool HasTypes(SampledColumn column) =>
-        column.Words.Any(Translate(MappingFile.CommonOrders, Targets.Type).Means);
+        column.Words.Any(new FieldWords(MappingFile.CommonOrders, Targets.Type).Means);
 
     public static bool HasStatuses(SampledColumn column) => !column.IsNumber && column.Words.Any(word =>
-        word != OrderState.None && Translate(MappingFile.CommonOrders, Targets.Status)
+        word != OrderState.None && new FieldWords(MappingFile.CommonOrders, Targets.Status)
             .Translate(word) is OrderState.None or OrderState.Refund);
 
     /// <summary>Returns whether a column divides the rows into a few groups. An empty cell is a word too.</summary>
@@ -66,7 +66,7 @@ internal static class Words
     {
         var (target, meaning) = role == Targets.Cancelled ? (role, "yes") : (Targets.PaymentStatus, role);
         var state = role == Targets.Cancelled ? OrderState.None : role;
-        var statuses = Translate(MappingFile.CommonOrders, Targets.Status);
+        var statuses = new FieldWords(MappingFile.CommonOrders, Targets.Status);
         var marks = column.Words.Where(word => word != OrderState.None && statuses.Translate(word) == state).ToArray();
         draft.Set(target, column);
         draft.SetWord(target, Others, marks is [] ? meaning : "");
@@ -119,7 +119,7 @@ internal static class Words
             : draft.IsReturns
             ? ("return.", [(OrderState.Refund, "Refunded"), (OrderState.None, "Not refunded, or not yet")])
             : ("status.", _states);
-        var (known, own) = (Translate(draft.Mapping, target), draft.Mapping.Words.GetValueOrDefault(target));
+        var (known, own) = (new FieldWords(draft.Mapping, target), draft.Mapping.Words.GetValueOrDefault(target));
         var given = draft.FindAnswerIds(prefix).Where(word => word != Others || own?.ContainsKey(Others) != true)
             .ToArray();
         foreach (var word in given.Where(word => IsChoice(draft.FindAnswer(prefix + word))))
@@ -152,7 +152,4 @@ internal static class Words
 
     private static bool Means(this FieldWords words, string word) =>
         words.Translate(word) is OrderState.Sale or OrderState.None or OrderState.Refund;
-
-    public static FieldWords Translate(Mapping mapping, string target) =>
-        FieldWords.Create(mapping, target) ?? FieldWords.Empty;
 }

@@ -74,27 +74,20 @@ public sealed class DiskSort<T>(
 
     private IEnumerable<T> Merge()
     {
-        var sources = _parts.Select(Read).Select(part => part.GetEnumerator()).ToArray();
-        try
+        var next = new PriorityQueue<IEnumerator<T>, T>(Comparer<T>.Create(compare));
+        _parts.ForEach(part => Advance(Read(part).GetEnumerator()));
+        while (next.TryDequeue(out var source, out var item))
         {
-            var next = new PriorityQueue<IEnumerator<T>, T>(Comparer<T>.Create(compare));
-            foreach (var source in sources.Where(source => source.MoveNext()))
+            yield return item;
+            Advance(source);
+        }
+
+        void Advance(IEnumerator<T> source)
+        {
+            if (source.MoveNext())
             {
                 next.Enqueue(source, source.Current);
             }
-
-            while (next.TryDequeue(out var source, out var item))
-            {
-                yield return item;
-                if (source.MoveNext())
-                {
-                    next.Enqueue(source, source.Current);
-                }
-            }
-        }
-        finally
-        {
-            Array.ForEach(sources, source => source.Dispose());
         }
     }
 

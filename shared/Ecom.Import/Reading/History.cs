@@ -145,7 +145,7 @@ public sealed class History : IDisposable
     private void Add(PreparedEvent item)
     {
         _events.Add(item);
-        _content = unchecked((_content + (item.Content * 31)) ^ (ulong)item.At.UtcTicks);
+        _content = unchecked((_content * 31) + EventJson.ComputeHash(item.Json.Span));
     }
 
     private void AddOther(OtherEvents others, IReadOnlyList<Record> group, RowErrors errors)

@@ -63,7 +63,7 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
 
     /// <summary>Returns the latest time in the records.</summary>
     public DateTimeOffset? FindLast() =>
-        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time, new RowErrors()));
+        _records!.Sorted().Max(record => record.IsRejected ? null : record.Time(Targets.Time));
 
     public void Dispose() => _records?.Dispose();
 

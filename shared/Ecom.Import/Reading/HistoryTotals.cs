@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
 
@@ -20,7 +21,7 @@ public sealed class HistoryTotals
     public int Orders { get; private set; }
 
     /// <summary>Lines of orders and returns, without repeated ones.</summary>
-    public int Lines { get; private set; }
+    public int Lines { get; set; }
 
     /// <summary>The number of repeated lines, within an order or across overlapping exports.</summary>
     public int RepeatedLines { get; set; }
@@ -72,26 +73,17 @@ public sealed class HistoryTotals
     /// <summary>The number of sold lines whose order has lines of several days.</summary>
     internal int SpreadLines { get; private set; }
 
-    public void AddUnsold(string word, int lines)
+    public void AddUnsold(string word)
     {
         Orders++;
-        Lines += lines;
         LeftOut[word] = LeftOut.GetValueOrDefault(word) + 1;
     }
 
-    /// <summary>Counts the lines of an order that cannot be read.</summary>
-    public void AddUnread(int lines) => Lines += lines;
-
-    public void Add(ShopOrder order, IReadOnlyList<Record> rows, int lines, decimal giftCards = 0)
+    public void Add(ShopOrder order, IReadOnlyList<Record> rows, decimal giftCards = 0)
     {
-        Lines += lines;
         SentLines += order.Sold.Count + order.ReturnedLines;
         ExtendPeriod(order.PlacedAt);
-        if (!_byCurrency.TryGetValue(order.Currency ?? "", out var money))
-        {
-            _byCurrency.Add(order.Currency ?? "", money = new Money());
-        }
-
+        var money = CollectionsMarshal.GetValueRefOrAddDefault(_byCurrency, order.Currency ?? "", out _) ??= new();
         if (!order.IsSold && order.Returned.Count == 0 && !order.RefersToOrder)
         {
             // The order contains only postage or an adjustment.
@@ -147,7 +139,7 @@ public sealed class HistoryTotals
         }
 
         var days = order.Sold.Select(line => line.Row).DistinctBy(row => row.Raw(Targets.Time))
-            .Select(row => row.Time(Targets.Time, new RowErrors()) - order.PlacedAt);
+            .Select(row => row.Time(Targets.Time) - order.PlacedAt);
         SpreadLines += order.Sold.Count > 1 && days.Any(gap => gap?.TotalDays >= 1) ? order.Sold.Count : 0;
         _longest = _longest?.Sold.Count >= order.Sold.Count ? _longest : order;
         _largest = _largest?.Paid >= order.Paid ? _largest : order;

@@ -1,6 +1,6 @@
+using System.Buffers;
 using System.Net;
 using System.Net.Http.Headers;
-using System.Text;
 using System.Text.Json;
 using Polly;
 
@@ -13,7 +13,6 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
     private const int MaxAttempts = 20;
     private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(30);
     private static readonly MediaTypeHeaderValue _json = new("application/json");
-    private static readonly JsonSerializerOptions _web = new(JsonSerializerDefaults.Web);
 
     private readonly ResiliencePipeline<HttpResponseMessage> _retry =
         new ResiliencePipelineBuilder<HttpResponseMessage> { TimeProvider = time }.AddRetry(new()
@@ -89,26 +88,18 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
         error is HttpRequestException or IOException
         || (error is TaskCanceledException && !cancellation.IsCancellationRequested);
 
-    private ByteArrayContent Body(string array, ReadOnlyMemory<byte>[] items)
+    private ReadOnlyMemoryContent Body(string array, ReadOnlyMemory<byte>[] items)
     {
-        var head = Encoding.UTF8.GetBytes($$"""{"sentAt":"{{time.GetUtcNow().UtcDateTime:O}}","{{array}}":[""");
-        var body = new byte[head.Length + items.Sum(item => item.Length + 1) + 2];
-        head.CopyTo(body, 0);
-        var at = head.Length;
-        foreach (var item in items)
-        {
-            item.Span.CopyTo(body.AsSpan(at));
-            at += item.Length;
-            body[at++] = (byte)',';
-        }
-
-        // Overwrite the trailing comma, if any.
-        at -= items.Length > 0 ? 1 : 0;
-        body[at++] = (byte)']';
-        body[at++] = (byte)'}';
-        var content = new ByteArrayContent(body, 0, at);
-        content.Headers.ContentType = _json;
-        return content;
+        var body = new ArrayBufferWriter<byte>();
+        using var json = new Utf8JsonWriter(body);
+        json.WriteStartObject();
+        json.WriteString("sentAt", $"{time.GetUtcNow().UtcDateTime:O}");
+        json.WriteStartArray(array);
+        Array.ForEach(items, item => json.WriteRawValue(item.Span, skipInputValidation: true));
+        json.WriteEndArray();
+        json.WriteEndObject();
+        json.Flush();
+        return new(body.WrittenMemory) { Headers = { ContentType = _json } };
     }
 
     private async Task<IReadOnlyList<ItemResult>> SendBatchAsync(
@@ -124,8 +115,8 @@ public sealed class IngestionGateway(HttpClient http, TimeProvider time)
     {
         try
         {
-            await using var body = await response.Content.ReadAsStreamAsync(cancellation);
-            return await JsonSerializer.DeserializeAsync<T>(body, _web, cancellation) ?? throw new JsonException();
+            var body = await response.Content.ReadAsByteArrayAsync(cancellation);
+            return JsonSerializer.Deserialize<T>(body, JsonSerializerOptions.Web) ?? throw new JsonException();
         }
         catch (JsonException exception)
         {

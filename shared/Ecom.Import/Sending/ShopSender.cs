@@ -1,5 +1,3 @@
-using Ecom.Import.Events;
-
 namespace Ecom.Import.Sending;
 
 /// <summary>Sends a prepared shop: the catalogue first, then the events in order, a few requests at a time.</summary>
@@ -15,58 +13,40 @@ public sealed class ShopSender(IngestionGateway gateway)
         var tally = new Tally();
         foreach (var batch in EventBatches.Split(products, product => product.Length))
         {
-            foreach (var result in await gateway.PutProductsAsync(batch, cancellation))
-            {
-                tally.Count(result, lines: 0);
-            }
+            tally.Add(Count(await gateway.PutProductsAsync(batch, cancellation)));
         }
 
         return tally;
     }
 
-    /// <summary>Sends the batches that are not done yet.</summary>
     /// <param name="events">All events.</param>
-    /// <param name="done">Numbers of batches that were sent before.</param>
-    /// <param name="finished">Called for each finished batch, one call at a time.</param>
+    /// <param name="finished">Receives the outcomes of each batch, one call at a time.</param>
     /// <param name="cancellation">Stops between batches. Batches in flight are abandoned.</param>
     public async Task SendEventsAsync(
-        IEnumerable<PreparedEvent> events, IReadOnlySet<int> done, Action<SentBatch> finished,
-        CancellationToken cancellation)
+        IEnumerable<ReadOnlyMemory<byte>> events, Action<Tally> finished, CancellationToken cancellation)
     {
-        var batches = EventBatches.Split(events, item => item.Json.Length).Index()
-            .Where(batch => !done.Contains(batch.Index));
         var options = new ParallelOptions
         {
             MaxDegreeOfParallelism = RequestsInFlight,
             CancellationToken = cancellation,
         };
         var callbackLock = new Lock();
-        await Parallel.ForEachAsync(batches, options, async (batch, cancel) =>
+        await Parallel.ForEachAsync(EventBatches.Split(events, item => item.Length), options, async (batch, cancel) =>
         {
-            var results = await gateway.SendEventsAsync(batch.Item.Select(item => item.Json), cancel);
+            var tally = Count(await gateway.SendEventsAsync(batch, cancel));
             lock (callbackLock)
             {
-                finished(new SentBatch(batch.Index, batch.Item, [.. batch.Item.Zip(results)]));
+                finished(tally);
             }
         });
     }
-}
 
-/// <summary>A batch and the server's result for each of its events.</summary>
-/// <param name="Number">Its number among all batches.</param>
-/// <param name="Events">The events sent.</param>
-/// <param name="Results">The events with their results.</param>
-public sealed record SentBatch(
-    int Number, IReadOnlyList<PreparedEvent> Events, IReadOnlyList<(PreparedEvent Event, ItemResult Verdict)> Results)
-{
-    public Tally Tally()
+    private static Tally Count(IEnumerable<ItemResult> results)
     {
         var tally = new Tally();
-        foreach (var (item, result) in Results)
+        foreach (var result in results)
         {
-            // Events derived from an order, such as its refund, have no lines of their own.
-            var isOwn = item.Lines > 0 || item.Rows.Count == 0;
-            tally.Count(isOwn ? result : result with { RejectedLines = [] }, item.Lines);
+            tally.Count(result, lines: 0);
         }
 
         return tally;

@@ -29,24 +29,29 @@ public sealed record Tally
 
     public void Count(ItemResult result, int lines)
     {
-        switch (result.Status)
+        if (result.Status == ItemResult.Duplicate)
         {
-            case ItemResult.Accepted:
-                AcceptedEvents++;
-                CountRejectedLines(result);
-                AcceptedLines += Math.Max(0, lines - result.RejectedLines.Count);
-                break;
-            case ItemResult.Duplicate:
-                DuplicateEvents++;
-                DuplicateLines += lines;
-                break;
-            default:
-                var reason = result.Reason ?? "unknown";
-                Increase(RejectedEvents, reason, 1);
-                CountRejectedLines(result);
-                // The remaining lines are rejected with the event. Events that do not come from a file have no lines.
-                Increase(RejectedLines, reason, Math.Max(0, lines - result.RejectedLines.Count));
-                break;
+            DuplicateEvents++;
+            DuplicateLines += lines;
+            return;
+        }
+
+        foreach (var line in result.RejectedLines)
+        {
+            Increase(RejectedLines, line.Reason, 1);
+        }
+
+        // The remaining lines have the outcome of their event. Events that do not come from a file have no lines.
+        var remaining = Math.Max(0, lines - result.RejectedLines.Count);
+        if (result.Status == ItemResult.Accepted)
+        {
+            AcceptedEvents++;
+            AcceptedLines += remaining;
+        }
+        else
+        {
+            Increase(RejectedEvents, result.Reason ?? "unknown", 1);
+            Increase(RejectedLines, result.Reason ?? "unknown", remaining);
         }
     }
 
@@ -64,14 +69,6 @@ public sealed record Tally
         foreach (var (reason, count) in other.RejectedLines)
         {
             Increase(RejectedLines, reason, count);
-        }
-    }
-
-    private void CountRejectedLines(ItemResult result)
-    {
-        foreach (var line in result.RejectedLines)
-        {
-            Increase(RejectedLines, line.Reason, 1);
         }
     }
 

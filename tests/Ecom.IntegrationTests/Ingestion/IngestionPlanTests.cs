@@ -77,7 +77,7 @@ public sealed class IngestionPlanTests(Backends backends)
     [Fact]
     public async Task An_import_looks_up_only_the_keys_of_its_batch()
     {
-        var view = new PreparedEvent("""{"properties":{"order_id":"7"}}"""u8.ToArray(), 0) { Id = "7" };
+        var view = new PreparedEvent("""{"properties":{"order_id":"7"}}"""u8.ToArray(), "7", default);
         var order = view with { IsOrderEvent = true };
 
         await AssertCheapAsync<EarlierImportStore>(store => store.ListSendersAsync(default));

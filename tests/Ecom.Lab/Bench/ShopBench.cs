@@ -5,7 +5,6 @@ using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Simulator;
-using Ecom.Import.Events;
 using Ecom.Import.Sending;
 
 namespace Ecom.Lab.Bench;
@@ -44,7 +43,7 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
     public async Task<int> LoadAsync(int customers, CancellationToken cancellation)
     {
         var (sender, events) = await PrepareAsync(customers, cancellation);
-        await sender.SendEventsAsync(events, new HashSet<int>(), _ => { }, cancellation);
+        await sender.SendEventsAsync(events, _ => { }, cancellation);
         await new Backlog(client).DrainAsync(_ => { }, cancellation);
         return events.Length;
     }
@@ -59,7 +58,7 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
         using var work = new ReferenceWork();
         meter.Start();
         var watch = Stopwatch.StartNew();
-        await sender.SendEventsAsync(events, new HashSet<int>(), batch => tally.Add(batch.Tally()), cancellation);
+        await sender.SendEventsAsync(events, tally.Add, cancellation);
         var sent = watch.Elapsed.TotalSeconds;
         await new Backlog(client).DrainAsync(report, cancellation);
         var processed = watch.Elapsed.TotalSeconds;
@@ -91,14 +90,14 @@ internal sealed class ShopBench(SystemClient client, IngestionTarget target, Ins
         };
     }
 
-    private async Task<(ShopSender Sender, PreparedEvent[] Events)> PrepareAsync(
+    private async Task<(ShopSender Sender, ReadOnlyMemory<byte>[] Events)> PrepareAsync(
         int customers, CancellationToken cancellation)
     {
         var shop = NewShop(customers);
         var sender = new ShopSender(IngestionGateway.Connect(target.Address, target.Key, TimeProvider.System));
         await sender.SendProductsAsync(shop.Catalogue, cancellation);
         await new Backlog(client).DrainAsync(_ => { }, cancellation);
-        return (sender, [.. shop.Events.Select(one => new PreparedEvent(one.Json, Lines: 0))]);
+        return (sender, [.. shop.Events.Select(one => one.Json)]);
     }
 
     private static ShopHistory NewShop(int customers)

@@ -1,5 +1,4 @@
 using System.Text;
-using Ecom.Import.Events;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
@@ -81,14 +80,15 @@ public sealed class OptionalFieldTests : IDisposable
     }
 
     [Fact]
-    public void An_order_keeps_the_id_and_hash_that_earlier_imports_stored()
+    public void An_order_keeps_the_id_and_content_that_earlier_imports_stored()
     {
-        var stored = ""","properties":{"order_id":"1","products":[{"product_id":"MUG","price":12,"quantity":2}]}}"""u8;
+        var stored = ""","properties":{"order_id":"1","products":[{"product_id":"MUG","price":12,"quantity":2}]}""";
 
         var history = _files.Read("Order ID,Date,SKU,Quantity,Price,utm_source\n1,2026-02-01,MUG,2,12,news\n");
         var order = Assert.Single(history.Events);
 
-        Assert.Equal(("orders-1", EventJson.ComputeHash(stored)), (order.Id, order.Content));
+        Assert.Equal("orders-1", order.Id);
+        Assert.Contains(stored, Encoding.UTF8.GetString(order.Json.Span), StringComparison.Ordinal);
     }
 
     private static string Ingest(History history, string paths) =>

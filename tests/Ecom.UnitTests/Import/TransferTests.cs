@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Ecom.Import.Events;
 using Ecom.Import.Sending;
 using Microsoft.Extensions.Time.Testing;
 
@@ -129,20 +128,19 @@ public sealed class TransferTests
     }
 
     [Fact]
-    public async Task Batches_that_were_sent_before_are_left_out()
+    public async Task Each_batch_is_counted()
     {
         var requests = new List<string>();
         var verdicts = string.Join(',', Enumerable.Repeat("""{"status":"accepted"}""", 500));
         var responses = new Queue<HttpResponseMessage>(
-            Enumerable.Range(0, 2).Select(_ => Response(HttpStatusCode.Accepted, $$"""{"results":[{{verdicts}}]}""")));
-        var events = Enumerable.Range(0, 1_500).Select(i => new PreparedEvent(Event($"{i}"), Lines: 2)).ToArray();
-        var finished = new List<(int Batch, int Lines)>();
+            Enumerable.Range(0, 3).Select(_ => Response(HttpStatusCode.Accepted, $$"""{"results":[{{verdicts}}]}""")));
+        var events = Enumerable.Range(0, 1_500).Select(i => Event($"{i}"));
+        var accepted = new List<int>();
 
         await new ShopSender(Gateway(responses, requests)).SendEventsAsync(
-            events, new HashSet<int> { 1 }, batch => finished.Add((batch.Number, batch.Tally().AcceptedLines)),
-            default);
+            events, tally => accepted.Add(tally.AcceptedEvents), default);
 
-        Assert.Equal([(0, 1_000), (2, 1_000)], finished.Order());
+        Assert.Equal([500, 500, 500], accepted);
     }
 
     private sealed class Handler(Queue<HttpResponseMessage> responses, List<string> requests) : HttpMessageHandler
