@@ -21,6 +21,9 @@ public static class FieldLabels
         ?? char.ToUpperInvariant(target[0]) + string.Concat(target.Skip(1).Select(letter =>
             letter == '.' ? ": " : char.IsUpper(letter) ? $" {char.ToLowerInvariant(letter)}" : $"{letter}"));
 
+    /// <summary>Returns the display name for use within a sentence.</summary>
+    public static string GetNoun(string target) => Get(target).ToLowerInvariant();
+
     /// <summary>Returns whether any table of a kind reads a field.</summary>
     public static bool Applies(string target, RecordKind kind) =>
         target.Contains('.') || GetFields(kind).Contains(target)

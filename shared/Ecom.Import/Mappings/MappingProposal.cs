@@ -12,23 +12,10 @@ public sealed record MappingProposal(
     public const string NoColumn = "none";
 
     /// <summary>The fields that the user can assign columns to, the most important first.</summary>
-    public IReadOnlyList<ProposedField> Fields =>
-    [
-        .. FieldLabels.GetFields(Mapping.Holds).Select(target => new ProposedField(
-            target,
-            FieldLabels.Get(target),
-            Columns.FirstOrDefault(column => column.Fields.Contains(target))?.Name,
-            Questions.GetId(Table, GetQuestionId(target)))
-        {
-            Choices = GetChoices?.Invoke(target),
-        }),
-    ];
+    public IReadOnlyList<ProposedField> Fields { get; init; } = [];
 
     /// <summary>What the user confirms. It is empty for a known export and for a mapping that the user wrote.</summary>
     public IReadOnlyList<StepField> Step { get; init; } = [];
-
-    /// <summary>The columns that each field can be read from.</summary>
-    internal Func<string, string[]>? GetChoices { get; init; }
 
     /// <summary>Returns the id of the question which column holds a field.</summary>
     public static string GetQuestionId(string target) => $"column.{target}";

@@ -50,23 +50,22 @@ public sealed class ExportFacts
                 Observe(_previous = text, row.Table.Dates, row.Table);
                 if (DateReadings.MayDiffer(text))
                 {
-                    Observe(text, row.Table.Dates == DateFormat.MonthFirst ? DateFormat.DayFirst
-                        : DateFormat.MonthFirst, row.Table);
+                    var other = row.Table.Dates == DateFormat.MonthFirst ? DateFormat.DayFirst : DateFormat.MonthFirst;
+                    Observe(text, other, row.Table);
                 }
             }
         }
     }
 
     /// <summary>Applies the user's choices. Call this once the formats of the table are resolved.</summary>
-    public void Resolve(MappedTable table, Questions questions)
+    internal void Resolve(MappedTable table, TableQuestions questions)
     {
-        var name = table.Table.Name;
         LatestTime = _latest.Values.Max(one => Read(one.Text, table.Dates, table));
         CountsCashOnDelivery = FindAnswer("cashOnDelivery", "Do unshipped orders count?") != "no" && _hasCashOnDelivery;
         ReplacesOrders = FindAnswer("replaceOrders", "Do its orders replace those that were imported before?") == "yes";
 
-        string? FindAnswer(string id, string text) => questions.Find(name, id) is null ? null
-            : questions.Ask(name, FormatPrompt.Create(id, text, ("yes", "Yes"), ("no", "No")));
+        string? FindAnswer(string id, string text) =>
+            questions.IsAnswered(id) ? questions.Ask(id, text, [("yes", "Yes"), ("no", "No")]) : null;
     }
 
     private void Observe(string text, DateFormat format, MappedTable table)

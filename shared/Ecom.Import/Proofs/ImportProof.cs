@@ -1,6 +1,6 @@
-using Ecom.Import.Proposals;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
+using Ecom.Import.Proposals;
 using Ecom.Import.Reading;
 
 namespace Ecom.Import.Proofs;
@@ -49,7 +49,7 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
             && Math.Abs(sums.Unexplained) <= sums.Total * MaxGapShare);
 
         // The columns of a known export are beyond doubt, so its differences are those of the orders.
-        var isKnown = sales.All(one => one.IsKnownExport);
+        var isKnown = sales.All(one => one is { IsPreset: true, LostColumns: [] });
         var isContradicted = !addsUp && !isKnown;
         var hasAmounts = sales.Any(one => Amounts.GetAmount(one).Column is { Filled: not [] });
         Warn(first, "totals",
@@ -72,7 +72,7 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
 
     private static void Warn(MappingDraft draft, string id, string? text)
     {
-        draft.TakeAnswer(id);
+        draft.Questions.Take(id);
         if (text is not null)
         {
             draft.Warn(id, text, ("keep", "Import it as it is"));
@@ -83,12 +83,11 @@ public sealed record ImportProof(string Verdict, IReadOnlyList<FormatPrompt> War
     {
         foreach (var ((table, field), _) in history.Rejected.ByField.Where(one => one.Value * 2 > one.Key.Table.Rows))
         {
-            var label = FieldLabels.Get(field).ToLowerInvariant();
             if (drafts.FirstOrDefault(one => one.Sample.Table == table.Table) is { } draft && !draft.IsSettled(field))
             {
                 draft.Warn(
                     MappingProposal.GetQuestionId(field),
-                    $"Most rows are rejected because of their {label}. Which column holds it?",
+                    $"Most rows are rejected because of their {FieldLabels.GetNoun(field)}. Which column holds it?",
                     MappingDraft.ToChoices(draft.GetChoices(field)));
             }
         }

@@ -37,7 +37,8 @@ internal static class Amounts
     public static void Resolve(MappingDraft draft, IReadOnlyList<MappingDraft> all)
     {
         var isHead = !draft.HasProducts && all.Any(one => one.IsSales && one.HasProducts && one[Targets.Time] is null);
-        var others = all.Where(one => one.Kind == RecordKind.Products || (one.IsSales && !one.HasProducts)).ToArray();
+        var related = all.Where(
+            one => one == draft || one.Kind == RecordKind.Products || (one.IsSales && !one.HasProducts)).ToArray();
         var needsAmount = !isHead && !draft.HasPackedPrices;
         if (draft.Recognised is null)
         {
@@ -46,22 +47,12 @@ internal static class Amounts
         }
 
         var unitPrice = draft.IsOpen(ScopeId) ? null : draft[Targets.Price];
-        var isChosen = _fields.Values.SkipLast(1).Any(draft.IsSettled);
-        if (draft.FindAnswer(AmountId) is not null && !isChosen)
-        {
-            SetAmount(draft, AskForAmount(draft, draft.Sample.Columns));
-        }
-
-        var sums = new StatedSums(draft);
-        var isMissing = needsAmount && others.Append(draft).All(one => GetAmount(one).Column is null);
-        if (draft.Recognised is null && draft.FindAnswer(AmountId) is null && !isChosen && (isMissing || sums.Disagree))
-        {
-            AskForAmount(draft, draft.Unused.Where(one => !one.IsHarmless).Prepend(GetAmount(draft).Column));
-        }
-
+        var sums = ResolveColumn(draft, isMissing: needsAmount && related.All(one => GetAmount(one).Column is null));
         ResolveScope(draft, sums);
         Charges.ResolveDiscount(draft, sums);
-        Charges.ResolveTax(draft, sums, hasTotal: others.Append(draft).Any(one => one[Total] is not null));
+        Charges.ResolveTax(draft, sums, hasTotal: related.Any(one => one[Total] is not null));
+
+        // If the owner has chosen the line's amount instead of the unit price, their difference is the discount.
         if (unitPrice is not null && GetAmount(draft) is ({ } amount, "line") && amount != unitPrice
             && draft.Find(Charges.DiscountFields) is null)
         {
@@ -86,14 +77,34 @@ internal static class Amounts
     {
         draft.Settle(target, column);
         draft.SetOpen(ScopeId, false);
-        if (target == Targets.Price || (draft[Targets.Price] is { } price
-            && column.Numbers.Index()
-            .Any(row => row.Item > price.Numbers[row.Index] * draft.Units(row.Index) * 1.001m)))
+        if (target == Targets.Price || ExceedsPrice(draft, column))
         {
             var other = target == Targets.Price ? Targets.LinePrice : Targets.Price;
             draft.Ignore(draft[other]);
             draft.Set(other);
         }
+    }
+
+    private static bool ExceedsPrice(MappingDraft draft, SampledColumn amount) => draft[Targets.Price] is { } price
+        && amount.Numbers.Index().Any(row => row.Item > price.Numbers[row.Index] * draft.Units(row.Index) * 1.001m);
+
+    // Returns what the totals state about the column.
+    private static StatedSums ResolveColumn(MappingDraft draft, bool isMissing)
+    {
+        var isChosen = _fields.Values.SkipLast(1).Any(draft.IsSettled);
+        var isAnswered = draft.Questions.IsAnswered(AmountId);
+        if (isAnswered && !isChosen)
+        {
+            SetAmount(draft, AskForAmount(draft, draft.Sample.Columns));
+        }
+
+        var sums = new StatedSums(draft);
+        if (draft.Recognised is null && !isAnswered && !isChosen && (isMissing || sums.Disagree))
+        {
+            AskForAmount(draft, draft.Unused.Where(one => !one.IsHarmless).Prepend(GetAmount(draft).Column));
+        }
+
+        return sums;
     }
 
     private static void FillByNames(MappingDraft draft, bool isHead, bool needsAmount)
@@ -125,20 +136,22 @@ internal static class Amounts
         draft.Ignore(before);
         draft.Set(Targets.LinePrice);
         draft.Set(_fields[scope], scope == "order" && column is not null && draft.HasProducts ? before : null);
-        var stated = column is null || column.Is(CommonNames.Vague) || draft.Mapping.Packed is not null ? null
-            : _fields.Values.FirstOrDefault(column.Is)
-                ?? (CommonNames.Mentions(column.Name, "unit") ? Targets.Price : null);
+        var stated = column is null || draft.IsPacked ? null : FindStatedField(column);
         draft.SetOpen(ScopeId, column is not null && stated is null);
         draft.Move(column, stated ?? FindLikelyField(draft, column));
     }
+
+    private static string? FindStatedField(SampledColumn column) => column.Is(CommonNames.Vague) ? null
+        : _fields.Values.FirstOrDefault(column.Is)
+            ?? (CommonNames.Mentions(column.Name, "unit") ? Targets.Price : null);
 
     // The preview shows this reading until the owner has said what the amount is for.
     private static string FindLikelyField(MappingDraft draft, SampledColumn? column)
     {
         var isPrice = column?.Is(Targets.Price) == true;
-        var hasRowPerOrder = draft.Mapping.Packed is not null || !draft.HasProducts;
-        return column is not null && !draft.Varies(column) && (hasRowPerOrder || (draft.HasBaskets && !isPrice)) ? Total
-            : isPrice ? Targets.Price : Targets.LinePrice;
+        var isOfOrder = column is not null && !draft.Varies(column)
+            && (!draft.HasRowPerLine || (draft.HasBaskets && !isPrice));
+        return isOfOrder ? Total : isPrice ? Targets.Price : Targets.LinePrice;
     }
 
     private static void ResolveScope(MappingDraft draft, StatedSums sums)
@@ -148,18 +161,20 @@ internal static class Amounts
             return;
         }
 
-        var (isWhole, isPacked) = (current is "goods" or "order", draft.Mapping.Packed is not null);
-        var differs = (draft.Mapping.IsCommon || draft.FindAnswer(ScopeId) is not null) && draft.Varies(column);
-        var choices = Scopes.Where(one => one.Choice switch { "unit" => !isPacked, "line" => true, _ => !differs });
+        var isWhole = current is "goods" or "order";
+        var differs = (draft.Mapping.IsCommon || draft.Questions.IsAnswered(ScopeId)) && draft.Varies(column);
+        var choices = Array.FindAll(Scopes, one => IsPossible(one.Choice));
         var text = $"What is the amount in {column} for?{(differs ? " It differs between the rows of an order." : "")}";
         draft.SetOpen(ScopeId, draft.IsOpen(ScopeId) || (differs && isWhole));
-        if (draft.Decide(ScopeId, sums.Scope, text, [.. choices], Matters) is { } scope)
+        if (draft.Decide(ScopeId, sums.Scope, text, choices, Matters) is { } scope)
         {
             // The lines that are packed into a row are all of the order's goods.
-            draft.Move(column, _fields[scope == "line" && isPacked ? "goods" : scope]);
+            draft.Move(column, _fields[scope == "line" && draft.IsPacked ? "goods" : scope]);
         }
 
         sums.UseAsChecks();
+
+        bool IsPossible(string choice) => choice switch { "unit" => !draft.IsPacked, "line" => true, _ => !differs };
 
         bool Matters()
         {

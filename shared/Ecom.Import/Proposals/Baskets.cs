@@ -21,10 +21,11 @@ internal static partial class Baskets
             draft.Mapping = draft.Mapping with { Packed = null };
         }
 
-        var (column, packed) = (draft.Product is { } own ? [own] : draft.Lacks(Targets.Product) ? draft.Unused : [])
+        var candidates = draft.Product is { } own ? [own] : draft.Lacks(Targets.Product) ? draft.Unused : [];
+        var (column, packed) = candidates
             .Select(one => (one, Packed: FindKeyed(one) ?? FindCounted(one, draft) ?? FindListed(one, draft)))
             .FirstOrDefault(one => one.Packed is not null);
-        if (packed is not null && draft.Mapping.Packed is null)
+        if (packed is not null && !draft.IsPacked)
         {
             draft.Mapping = draft.Mapping with { Packed = packed };
             draft.Ignore(draft[Targets.Quantity]);
@@ -50,14 +51,18 @@ internal static partial class Baskets
     // "name:Mug|quantity:2|price:5;name:Tee|quantity:1|price:9"
     private static PackedLines? FindKeyed(SampledColumn column)
     {
-        var fields = new List<string> { Targets.Product, Targets.Name, Targets.Quantity, Targets.Price };
-        var line = string.Join('|',
-            column.Words.FirstOrDefault("").Split(';')[0].Split('|').Select(pair => pair.Split(':')[0])
-            .Select(key => fields.Find(field => CommonNames.Rank(ColumnName.Normalise(key), field) is not null
-                || key == field) is { } field && fields.Remove(field) ? $"{key}:{{{field}}}" : $"{key}:{{}}"));
-        line = fields.Contains(Targets.Product) ? line.Replace("{name}", "{product}") : line;
-        return fields.Contains(Targets.Quantity) || !line.Contains("{product}") ? null
+        List<string> missing = [Targets.Product, Targets.Name, Targets.Quantity, Targets.Price];
+        var keys = column.Words.FirstOrDefault("").Split(';')[0].Split('|').Select(pair => pair.Split(':')[0]);
+        var line = string.Join('|', keys.Select(key => $"{key}:{{{TakeField(key)}}}"));
+        line = missing.Contains(Targets.Product) ? line.Replace("{name}", "{product}") : line;
+        return missing.Contains(Targets.Quantity) || !line.Contains("{product}") ? null
             : new PackedLines { In = new([column.Name]), Between = ";", Line = line };
+
+        string TakeField(string key)
+        {
+            var field = missing.Find(one => one == key || CommonNames.Rank(ColumnName.Normalise(key), one) is not null);
+            return field is not null && missing.Remove(field) ? field : "";
+        }
     }
 
     // Products are also called "2 x AA battery" and "Poster 30 x 40", so some forms need a cell with several lines.
@@ -69,29 +74,34 @@ internal static partial class Baskets
         var sign = column.Mostly(cell => cell.Contains('×')) ? '×' : 'x';
         var isCounted = isLeading ? between is not null || draft[Targets.Quantity] is null
             : between is not null && column.Mostly(cell => EndsWithCount().IsMatch(cell) || CountLast().IsMatch(cell));
+        var price = isLeading && column.Mostly(EndsWithPrice().IsMatch) ? " ({listPrice})" : "";
         return !isCounted ? null : new PackedLines
         {
             In = new([column.Name]),
             Between = between?.Replace('\u00a0', ' ') ?? ", ",
-            Line = !isLeading ? $"{{product}} {sign} {{quantity}}"
-                : $"{{quantity}} {sign} {{product}}" + (column.Mostly(EndsWithPrice().IsMatch) ? " ({listPrice})" : ""),
+            Line = isLeading ? $"{{quantity}} {sign} {{product}}{price}" : $"{{product}} {sign} {{quantity}}",
         };
     }
 
-    // Names can contain any separator, so another column must count the parts, or they must also be sold alone.
     private static PackedLines? FindListed(SampledColumn column, MappingDraft draft) =>
-        Array.Find(_separators, separator =>
-        {
-            var cells = column.Values.Select(
-                (cell, row) => (Parts: cell?.Split(separator, StringSplitOptions.TrimEntries) ?? [], row));
-            var baskets = column == draft.Product ? cells.Where(one => one.Parts.Length > 1).ToArray() : [];
-            return baskets.Length >= MinBaskets && draft.Orders.All(rows => rows.Length == 1)
-                && (draft.Sample.Columns.Any(other => other.HasCounts
-                && cells.Count(one => one.Parts.Length != other.Numbers[one.row]) * 10 <= baskets.Length)
-                    || (draft.Lacks(Targets.Quantity) && baskets.Count(
-                        one => one.Parts.All(column.Words.Contains)) >= Math.Max(MinBaskets, baskets.Length / 4)));
-        }) is { } between ? new PackedLines { In = new([column.Name]), Between = between, SharesQuantity = true }
+        column == draft.Product && Array.Find(_separators, one => IsList(column, one, draft)) is { } between
+            ? new PackedLines { In = new([column.Name]), Between = between, SharesQuantity = true }
             : null;
+
+    // Names can contain any separator, so another column must count the parts, or they must also be sold alone.
+    private static bool IsList(SampledColumn column, string separator, MappingDraft draft)
+    {
+        var cells = Array.ConvertAll(column.Values, one => one?.Split(separator, StringSplitOptions.TrimEntries) ?? []);
+        var baskets = Array.FindAll(cells, parts => parts.Length > 1);
+        return baskets.Length >= MinBaskets && !draft.HasBaskets
+            && (draft.Sample.Columns.Any(CountsParts) || (draft.Lacks(Targets.Quantity) && AreSoldAlone()));
+
+        bool CountsParts(SampledColumn other) => other.HasCounts
+            && cells.Where((parts, row) => parts.Length != other.Numbers[row]).Count() * 10 <= baskets.Length;
+
+        bool AreSoldAlone() =>
+            baskets.Count(parts => parts.All(column.Words.Contains)) >= Math.Max(MinBaskets, baskets.Length / 4);
+    }
 
     [GeneratedRegex(@"^-?\d+\s?(×|x\s)\s*[^\d\s]")]
     private static partial Regex CountFirst();

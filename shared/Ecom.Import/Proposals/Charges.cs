@@ -54,8 +54,8 @@ internal static class Charges
     {
         foreach (var fields in (string[][])[ShippingFields, TaxFields, DiscountFields])
         {
-            if (draft.Lacks(fields)
-                && fields.SelectMany(names => draft.Match(fields[0], names)).FirstOrDefault() is { } column)
+            var named = fields.SelectMany(names => draft.Match(fields[0], names));
+            if (draft.Lacks(fields) && named.FirstOrDefault() is { } column)
             {
                 Add(draft, fields == TaxFields ? OptionalFields.Tax : fields[0], column);
                 draft.SetOpen(fields[0], fields != ShippingFields);
@@ -74,8 +74,7 @@ internal static class Charges
             draft.SetOpen(Discount, HasSurcharges(draft, column) || (isRepeated && !varies));
         }
 
-        target = varies && draft.HasProducts && draft.Mapping.Packed is null
-            ? _perLine.GetValueOrDefault(target, target) : target;
+        target = varies && draft.HasRowPerLine ? _perLine.GetValueOrDefault(target, target) : target;
         draft.Set(target, draft[target] is { } other ? SampledColumn.Join(other, column) : column);
     }
 
@@ -100,17 +99,19 @@ internal static class Charges
         var text = $"What do the values of {column} mean?"
             + (isMixed ? " Some are positive and some negative, so they cannot all be taken off." : "");
         var choices = Array.FindAll(Discounts, one => one.Choice == Included || (!isMixed && IsPossible(one.Choice)));
-        if (draft.Decide(Discount, isMixed ? null : sums.Discount, text, choices, () => column.HasAmounts)
-            is { } meaning)
+        var stated = isMixed ? null : sums.Discount;
+        if (draft.Decide(Discount, stated, text, choices, () => column.HasAmounts) is { } meaning)
         {
             SetDiscount(draft, column, meaning);
         }
 
-        // Without prices of lines, there is nothing to take a percentage of.
-        bool IsPossible(string meaning) => meaning is "share" or "percent"
-            ? column.Numbers.All(one => Math.Abs(one ?? 0) <= (meaning == "share" ? 1 : 100))
-                && (Amounts.GetAmount(draft).Scope is "unit" or "line" || draft.HasPackedPrices || !draft.HasProducts)
-            : meaning == "line-amount" || !draft.Varies(column);
+        bool IsPossible(string meaning) => meaning switch
+        {
+            "share" => IsRate(draft, column, whole: 1),
+            "percent" => IsRate(draft, column, whole: 100),
+            "order-amount" => !draft.Varies(column),
+            _ => true,
+        };
     }
 
     /// <param name="draft">The table.</param>
@@ -125,9 +126,16 @@ internal static class Charges
             SetTax(draft, isIncluded: basis == Included);
         }
 
-        bool Matters() => column.HasAmounts && !hasTotal && !(draft[TaxesIncluded]?.Words is { Count: > 0 } stated
-            && stated.Select(new FieldWords(draft.Mapping, TaxesIncluded).Translate).All(one => one is "yes" or "no"));
+        bool Matters() => column.HasAmounts && !hasTotal && !StatesTaxBasis(draft);
     }
+
+    private static bool StatesTaxBasis(MappingDraft draft) => draft[TaxesIncluded]?.Words is { Count: > 0 } words
+        && words.Select(new FieldWords(draft.Mapping, TaxesIncluded).Translate).All(one => one is "yes" or "no");
+
+    // Without prices of lines, there is nothing to take a percentage of.
+    private static bool IsRate(MappingDraft draft, SampledColumn column, decimal whole) =>
+        column.Numbers.All(one => Math.Abs(one ?? 0) <= whole)
+        && (Amounts.GetAmount(draft).Scope is "unit" or "line" || draft.HasPackedPrices || !draft.HasProducts);
 
     private static void SetDiscount(MappingDraft draft, SampledColumn column, string meaning)
     {
@@ -138,9 +146,8 @@ internal static class Charges
             return;
         }
 
-        var isOfLine = meaning == "line-amount" && draft.HasProducts && draft.Mapping.Packed is null;
-        draft.Set(meaning is "share" or "percent" ? Targets.DiscountPercent : isOfLine ? LineDiscount : Discount,
-            column);
+        var amountField = meaning == "line-amount" && draft.HasRowPerLine ? LineDiscount : Discount;
+        draft.Set(meaning is "share" or "percent" ? Targets.DiscountPercent : amountField, column);
         if (meaning == "share" && !column.Words.Any(word => word.EndsWith('%')))
         {
             draft.Scale(Targets.DiscountPercent, 100);

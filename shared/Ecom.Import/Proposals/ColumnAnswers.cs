@@ -15,52 +15,52 @@ internal static class ColumnAnswers
     private static readonly (string Role, string Label)[] _roles =
     [
         ("order", "The order number"), ("customer", "The buyer"), ("product", "The product"),
-        ("currency", "The currency"),
-        ("quantity", "The units sold"), ("returned", "The units returned"), ("price", "The price of one unit"),
-        ("linePrice", "The amount of the row's goods"), ("subtotal", "The amount of the order's goods"),
-        ("discount", "An amount that is still to be taken off"),
+        ("currency", "The currency"), ("quantity", "The units sold"), ("returned", "The units returned"),
+        ("price", "The price of one unit"), ("linePrice", "The amount of the row's goods"),
+        ("subtotal", "The amount of the order's goods"), ("discount", "An amount that is still to be taken off"),
         ("lineDiscountPercent", "A percentage that is still to be taken off"),
         ("shipping", "Shipping that the buyer paid"), ("tax", "Tax on top of the prices"),
-        ("includedTax", "Tax within the prices"),
-        ("fee", "A fee that the buyer paid"), ("total", "The order's total"), ("refunded", "Money that was paid back"),
+        ("includedTax", "Tax within the prices"), ("fee", "A fee that the buyer paid"),
+        ("total", "The order's total"), ("refunded", "Money that was paid back"),
         ("status", "The order's status"), ("type", "Whether the row is a sale, a refund or neither"),
         ("cancelled", "It marks cancelled rows"), (Refund, "It marks refunded rows"),
         (MappingDraft.None, "Nothing that changes a figure"), ("keep", "What it is read as"),
     ];
 
-    /// <summary>Applies the answers column.FIELD. One for all files passes over those that lack the column.</summary>
-    public static void ApplyColumns(MappingDraft draft, bool isAlone)
+    /// <summary>Applies the answer column.FIELD. One for all files passes over those that lack the column.</summary>
+    public static void ApplyColumn(MappingDraft draft, string target, bool isAlone)
     {
-        foreach (var target in draft.FindAnswerIds(MappingProposal.GetQuestionId("")))
+        if (!Targets.IsKnown(target))
         {
-            var id = MappingProposal.GetQuestionId(target);
-            var (answer, column) = (draft.FindAnswer(id), draft.Sample.Find(draft.FindAnswer(id)));
-            if (!Targets.IsKnown(target))
-            {
-                throw new SetupException(
-                    $"{draft.Name}: there is no field '{target}'. See docs/reference/mappings.md.");
-            }
+            throw new SetupException($"{draft.Name}: there is no field '{target}'. See docs/reference/mappings.md.");
+        }
 
-            if (target == Targets.Product && answer == Baskets.EachColumn
-                && Baskets.FindProductColumns(draft) is not [])
-            {
-                draft.TakeAnswer(id);
-                Baskets.UnpackColumns(draft);
-            }
-            else if (column is null && answer != MappingDraft.None && (isAlone || draft.IsOwnAnswer(id)))
-            {
-                draft.AskColumn(id, $"Which column holds the {FieldLabels.Get(target).ToLowerInvariant()}?",
-                    draft.GetChoices(target));
-            }
-            else if ((column is not null || answer == MappingDraft.None) && FieldLabels.Applies(target, draft.Kind))
-            {
-                draft.Ignore(column is null ? draft.Match(target).Take(1).Append(draft[target]) : []);
-                draft.Settle(target, column);
+        var id = MappingProposal.GetQuestionId(target);
+        var answer = draft.Questions.Find(id);
+        var column = draft.Sample.Find(answer);
+        var isValid = column is not null || answer == MappingDraft.None;
+        if (target == Targets.Product && answer == Baskets.EachColumn && Baskets.FindProductColumns(draft) is not [])
+        {
+            draft.Questions.Take(id);
+            Baskets.UnpackColumns(draft);
+        }
+        else if (!isValid && (isAlone || draft.Questions.HasOwnAnswer(id)))
+        {
+            draft.AskColumn(id, $"Which column holds the {FieldLabels.GetNoun(target)}?", draft.GetChoices(target));
+        }
+        else if (isValid && FieldLabels.Applies(target, draft.Kind))
+        {
+            draft.Ignore(column is null ? [draft.MatchBest(target), draft[target]] : []);
+            draft.Settle(target, column);
+            draft.AfterReading.Add(TakeIfRead);
+        }
 
-                // The meaning of an amount may still move it to another field, and other answers may overrule it.
-                draft.AfterReading.Add(() => _ = column is null || draft.GetFields(column) is not []
-                    || column == draft.IncludedDiscount
-                    ? draft.TakeAnswer(id) : null);
+        // The meaning of an amount may still move it to another field, and other answers may overrule it.
+        void TakeIfRead()
+        {
+            if (column is null || draft.GetFields(column) is not [] || column == draft.IncludedDiscount)
+            {
+                draft.Questions.Take(id);
             }
         }
     }
@@ -70,11 +70,11 @@ internal static class ColumnAnswers
     {
         var answers = (
             from prefix in draft.Kind == RecordKind.Orders ? [Role, Meaning] : (string[])[]
-            from name in draft.FindAnswerIds(prefix)
+            from name in draft.Questions.FindIds(prefix)
             let column = draft.Sample.Find(name)
             where column is not null
-            let role = prefix == Meaning && draft.FindAnswer(prefix + name) == "other"
-                ? (draft.TakeAnswer(prefix + name), MappingDraft.None).None : Ask(draft, prefix + name, column)
+            let isOther = prefix == Meaning && draft.Questions.Take(prefix + name) == "other"
+            let role = isOther ? MappingDraft.None : AskForRole(draft, prefix + name, column)
             where role is not null
             orderby Array.FindIndex(_roles, one => one.Role == role)
             select (column, role)).ToArray();
@@ -98,9 +98,7 @@ internal static class ColumnAnswers
             return;
         }
 
-        var unread = draft.Unused.Where(one => (!one.IsHarmless || Words.HasStatuses(one))
-            && (one.IsNumber ? one.HasAmounts
-            : Words.AreFew(one) || (one.IsKnown && one.Words.Any(word => word.Any(char.IsDigit))))).ToArray();
+        var unread = draft.Unused.Where(MayMatter).ToArray();
         if (draft.IsSales && draft.Lacks(Targets.Status, Targets.PaymentStatus) && unread.Any(Words.HasStatuses))
         {
             draft.AskColumn("column.status", "Which column tells sales from cancelled, unpaid or refunded rows?",
@@ -108,35 +106,41 @@ internal static class ColumnAnswers
             return;
         }
 
-        var answer = draft.TakeAnswer(Unread);
+        var answer = draft.Questions.Take(Unread);
         if (answer == MappingDraft.None)
         {
             draft.Ignore(unread);
         }
         else if (draft.Sample.Find(answer) is { } named && unread.Contains(named))
         {
-            Ask(draft, Role + named.Name, named);
+            AskForRole(draft, Role + named.Name, named);
         }
         else if (unread is not [])
         {
-            draft.Reopen(
-                Unread,
-                "These columns are not read. Does one mark cancelled or refunded rows, or change what was sold or "
-                + "paid?",
-                [.. unread.Select(one => (one.Name, Describe(draft, one))), (MappingDraft.None, "None of them")]);
+            draft.Questions.Add(FormatPrompt.Create(Unread,
+                "These columns are not read. Does one mark cancelled or refunded rows, "
+                    + "or change what was sold or paid?",
+                [.. unread.Select(one => (one.Name, Describe(draft, one))), (MappingDraft.None, "None of them")]));
         }
     }
 
-    // A column that mostly repeats the amount matters where it does not.
-    private static string Describe(MappingDraft draft, SampledColumn column) =>
-        Amounts.GetAmount(draft).Column is { } amount && column.IsNumber
-        && column.Numbers.Zip(amount.Numbers).Where(row => row.First != row.Second)
-        .ToArray() is [var (own, other), ..] rows
-        && rows.Length * 2 < column.Values.Length
-        ? $"{column.Name} (mostly the same as {amount.Name}, but {own} where that is {other})" : $"{column}";
+    private static bool MayMatter(SampledColumn column) => column.IsNumber
+        ? !column.IsHarmless && column.HasAmounts
+        : (!column.IsHarmless || Words.HasStatuses(column))
+            && (Words.AreFew(column) || (column.IsKnown && column.Words.Any(word => word.Any(char.IsDigit))));
 
-    private static string? Ask(MappingDraft draft, string id, SampledColumn column) =>
-        draft.Ask(id, $"What does the column {column} hold?", null,
+    // A column that mostly repeats the amount matters where it does not.
+    private static string Describe(MappingDraft draft, SampledColumn column)
+    {
+        var amount = column.IsNumber ? Amounts.GetAmount(draft).Column : null;
+        var differing = column.Numbers.Zip(amount?.Numbers ?? []).Where(row => row.First != row.Second).ToArray();
+        return differing is [var (own, other), ..] && differing.Length * 2 < column.Values.Length
+            ? $"{column.Name} (mostly the same as {amount!.Name}, but {own} where that is {other})"
+            : $"{column}";
+    }
+
+    private static string? AskForRole(MappingDraft draft, string id, SampledColumn column) =>
+        draft.Questions.Ask(id, $"What does the column {column} hold?",
             [.. _roles.Where(one => column.Fits(one.Role) || !Targets.IsAmount(one.Role))]);
 
     private static void Assign(MappingDraft draft, SampledColumn column, string role)

@@ -2,13 +2,34 @@ using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Proposals;
 
-/// <summary>Lists the choices that the owner confirms for a table that is no known export.</summary>
+/// <summary>Shows how a table is read, with the choices that the owner confirms unless it is a known export.</summary>
 internal sealed class ColumnStep(MappingDraft draft)
 {
     private const string NoColumn = "No column";
 
-    public static StepField[] Create(MappingDraft draft) =>
-        !draft.Mapping.IsCommon || draft.IsReturns ? [] : [.. new ColumnStep(draft).List().OfType<StepField>()];
+    public static MappingProposal Propose(MappingDraft draft)
+    {
+        var step = new ColumnStep(draft);
+        ProposedColumn[] columns = [.. draft.AllColumns.Select(step.Describe)];
+        return new(draft.Name, draft.Mapping, draft.IsUnchanged, columns)
+        {
+            Fields = [.. FieldLabels.GetFields(draft.Kind).Select(target => step.Describe(target, columns))],
+            Step = draft.Mapping.IsCommon && !draft.IsReturns ? [.. step.List().OfType<StepField>()] : [],
+        };
+    }
+
+    // A field that joins columns is listed with the joined column, rather than with its parts.
+    private ProposedColumn Describe(SampledColumn column) => new(column.Name, column.Examples,
+        [.. draft.GetFields(column).Where(target => column.Parts is not [] || draft[target]!.Parts is [])]);
+
+    private ProposedField Describe(string target, ProposedColumn[] columns) => new(
+        target,
+        FieldLabels.Get(target),
+        Array.Find(columns, column => column.Fields.Contains(target))?.Name,
+        draft.Questions.GetId(MappingProposal.GetQuestionId(target)))
+    {
+        Choices = [.. draft.GetChoices(target).Select(column => column.Name)],
+    };
 
     private StepField?[] List() => draft.Kind switch
     {
@@ -50,7 +71,7 @@ internal sealed class ColumnStep(MappingDraft draft)
 
     private StepField Column(string label, string id, string target, SampledColumn? column, string? without) => new(
         label,
-        Questions.GetId(draft.Name, id),
+        draft.Questions.GetId(id),
         column?.Name ?? MappingDraft.None,
         [.. draft.GetChoices(target).Append(column).Select(one => one?.Name).OfType<string>()
             .Union([MappingDraft.None])])
@@ -59,9 +80,10 @@ internal sealed class ColumnStep(MappingDraft draft)
         Labels = new Dictionary<string, string> { [MappingDraft.None] = without ?? NoColumn },
     };
 
-    private StepField? Choice(string label, string id, (SampledColumn? Column, string Value) read,
-        (string Choice, string)[] choices) =>
-        read.Column is null ? null
-            : new(label, Questions.GetId(draft.Name, id), read.Value,
-            [.. choices.Select(one => one.Choice)]) { Labels = choices.ToDictionary() };
+    private StepField? Choice(
+        string label, string id, (SampledColumn? Column, string Value) read, (string Choice, string)[] choices)
+    {
+        var field = new StepField(label, draft.Questions.GetId(id), read.Value, [.. choices.Select(one => one.Choice)]);
+        return read.Column is null ? null : field with { Labels = choices.ToDictionary() };
+    }
 }

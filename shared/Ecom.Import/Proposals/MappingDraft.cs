@@ -3,7 +3,7 @@ using Ecom.Import.Mappings;
 namespace Ecom.Import.Proposals;
 
 /// <summary>The mapping of one table, as its preset or its columns' names start it and the answers change it.</summary>
-internal sealed class MappingDraft(TableSample sample, Questions questions)
+internal sealed class MappingDraft(TableSample sample, TableQuestions questions)
 {
     public const string None = MappingProposal.NoColumn;
 
@@ -11,6 +11,8 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     private readonly HashSet<string> _settled = [];
 
     public TableSample Sample => sample;
+
+    public TableQuestions Questions => questions;
 
     public string Name => sample.Table.Name;
 
@@ -26,8 +28,8 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
 
     public bool IsPreset => MappingFile.Presets.Contains(Recognised);
 
-    /// <summary>Whether a preset knows this very layout.</summary>
-    public bool IsKnownExport => IsPreset && MappingDetector.FindMissing(Recognised!, sample.Header) is [];
+    /// <summary>The columns by which the preset is known, and which the table lacks.</summary>
+    public string[] LostColumns => IsPreset ? MappingDetector.FindMissing(Recognised!, sample.Header) : [];
 
     /// <summary>Whether the rows are returns of orders that other tables hold.</summary>
     public bool IsReturns => Mapping.Always.ContainsKey(Targets.IsReturn);
@@ -46,14 +48,26 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     public List<FormatPrompt> Warnings { get; } = [];
 
     /// <summary>The columns that no field reads, and that are not known to change nothing.</summary>
-    public IEnumerable<SampledColumn> Unused => sample.Columns.Except(
-        Used.SelectMany(one => one.Parts.Where(part => !part.IsDate || one != this[Targets.Order]).Append(one)))
-        .ExceptBy([.. Mapping.Ignore ?? [], .. Mapping.Packed?.In.Names ?? []], column => column.Name);
+    public IEnumerable<SampledColumn> Unused
+    {
+        get
+        {
+            // A date that is part of the order number can still be the date.
+            var parts = Used.SelectMany(one => one.Parts.Where(part => !part.IsDate || one != this[Targets.Order]));
+            string[] explained = [.. Mapping.Ignore ?? [], .. Mapping.Packed?.In.Names ?? []];
+            return sample.Columns.Except(Used.Concat(parts)).ExceptBy(explained, column => column.Name);
+        }
+    }
 
     /// <summary>The column that identifies products, by id or else by name.</summary>
     public SampledColumn? Product => this[Targets.Product] ?? this[Targets.Name];
 
-    public bool HasProducts => Product is not null || Mapping.Packed is not null;
+    /// <summary>Whether a row holds all lines of an order.</summary>
+    public bool IsPacked => Mapping.Packed is not null;
+
+    public bool HasProducts => Product is not null || IsPacked;
+
+    public bool HasRowPerLine => Product is not null && !IsPacked;
 
     public bool HasPackedPrices => Mapping.Packed?.Line?.Contains("{price}") == true;
 
@@ -65,13 +79,16 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     {
         get
         {
-            var buyer = Mapping.Packed is null && HasProducts ? Find(Targets.Customer, Targets.Email) : null;
+            var buyer = HasRowPerLine ? Find(Targets.Customer, Targets.Email) : null;
             var key = this[Targets.Order]
                 ?? (this[Targets.Time] is { } time && buyer is not null ? SampledColumn.Join(buyer, time) : null);
             return [.. Enumerable.Range(0, sample.RowCount).GroupBy(row => (object?)key?.Values[row] ?? row)
                 .Select(rows => rows.ToArray())];
         }
     }
+
+    /// <summary>The columns of the table, and those that join some of them.</summary>
+    public IEnumerable<SampledColumn> AllColumns => sample.Columns.Union(Used);
 
     private IEnumerable<SampledColumn> Used => _assigned.Values.SelectMany(columns => columns);
 
@@ -111,8 +128,11 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
 
     /// <summary>Returns the fields that read a column.</summary>
     public string[] GetFields(SampledColumn column) =>
-        [.. _assigned.Keys.Where(
-            target => _assigned[target].Any(one => one.Name == column.Name || one.Parts.Contains(column)))];
+    [
+        .. from assigned in _assigned
+           where assigned.Value.Any(one => one.Name == column.Name || one.Parts.Contains(column))
+           select assigned.Key,
+    ];
 
     /// <summary>Returns whether fields have no column, and the owner has not decided that.</summary>
     public bool Lacks(params string[] targets) => targets.All(target => this[target] is null && !IsSettled(target));
@@ -129,6 +149,9 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
            orderby column.Words.Count == 0 || !column.Fits(target) || column.IsRounded, rank
            select column,
     ];
+
+    /// <summary>Returns the first of <see cref="Match"/>; null if there is none.</summary>
+    public SampledColumn? MatchBest(string target, string? names = null) => Match(target, names).FirstOrDefault();
 
     /// <summary>Assigns a column to a field that has none.</summary>
     public void Fill(string target, params SampledColumn?[] columns)
@@ -160,18 +183,18 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
     public void Set(string target, params SampledColumn?[] columns)
     {
         SampledColumn[] chosen = [.. columns.OfType<SampledColumn>()];
-        if (chosen.Select(one => one.Name)
-            .SequenceEqual(_assigned.GetValueOrDefault(target, []).Select(one => one.Name)))
+        var names = Array.ConvertAll(chosen, one => one.Name);
+        if (names.SequenceEqual(_assigned.GetValueOrDefault(target, []).Select(one => one.Name)))
         {
             return;
         }
 
         _assigned[target] = chosen;
-        var isInCents = chosen is [var first, ..] && Targets.IsMoney(target)
-            && first.Name.EndsWith("cents", StringComparison.OrdinalIgnoreCase);
+        var isInCents = Targets.IsMoney(target)
+            && names is [var first, ..] && first.EndsWith("cents", StringComparison.OrdinalIgnoreCase);
         Mapping = Mapping with
         {
-            Fields = With(Mapping.Fields, target, new([.. chosen.Select(one => one.Name)]), chosen is not []),
+            Fields = With(Mapping.Fields, target, new(names), names is not []),
             Scale = With(Mapping.Scale, target, 0.01m, isInCents),
         };
     }
@@ -189,14 +212,21 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
         SetWords(target, With(Mapping.Words.GetValueOrDefault(target)?.ToArray() ?? [], word, meaning));
 
     /// <summary>Records that columns change no figure.</summary>
-    public void Ignore(params IEnumerable<SampledColumn?> columns) => Mapping = Mapping.Ignore is null ? Mapping
-        : Mapping with { Ignore = [.. Mapping.Ignore.Union(columns.OfType<SampledColumn>().Select(one => one.Name))] };
+    public void Ignore(params IEnumerable<SampledColumn?> columns)
+    {
+        var names = columns.OfType<SampledColumn>().Select(one => one.Name);
+        Mapping = Mapping.Ignore is null ? Mapping : Mapping with { Ignore = [.. Mapping.Ignore.Union(names)] };
+    }
 
     /// <summary>Records whether the mapping leaves a question to the owner.</summary>
-    public void SetOpen(string id, bool isOpen) => Mapping = isOpen == IsOpen(id) ? Mapping : Mapping with
+    public void SetOpen(string id, bool isOpen)
     {
-        Ask = (Mapping.Ask ?? []).Except([id]).Concat(isOpen ? [id] : []).ToArray() is [_, ..] ids ? ids : null,
-    };
+        if (isOpen != IsOpen(id))
+        {
+            string[] ids = isOpen ? [.. Mapping.Ask ?? [], id] : [.. Mapping.Ask!.Except([id])];
+            Mapping = Mapping with { Ask = ids is [] ? null : ids };
+        }
+    }
 
     public bool IsOpen(string id) => Mapping.Ask?.Contains(id) == true;
 
@@ -207,51 +237,39 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
         Orders.Any(rows => rows.Select(row => column.Numbers[row]).Where(one => one > 0).Distinct().Skip(1).Any());
 
     /// <summary>Returns the columns that a field can be read from, the likely ones first.</summary>
-    public IEnumerable<SampledColumn> GetChoices(string target) => sample.Columns.Union(Used)
+    public IEnumerable<SampledColumn> GetChoices(string target) => AllColumns
         .Where(column => column == this[target] || (column.Words.Count > 0 && column.Fits(target)))
         .OrderBy(column => !column.Is(target));
 
-    public string? FindAnswer(string id) => questions.Find(Name, id);
-
-    public string? TakeAnswer(string id) => questions.Take(Name, id);
-
-    /// <summary>Returns what follows a prefix in the ids of the answers about this table.</summary>
-    public string[] FindAnswerIds(string prefix) => questions.FindIds(Name, prefix);
-
-    /// <summary>Returns whether an answer names this table, rather than applying to all.</summary>
-    public bool IsOwnAnswer(string id) => questions.Find("", Questions.GetId(Name, id)) is not null;
-
     /// <summary>Whether the owner has yet to choose a column, which may settle further questions.</summary>
-    public bool AwaitsColumn => questions.Open.Any(one => one.Id == Questions.GetId(Name, Amounts.AmountId)
-        || one.Id.StartsWith(Questions.GetId(Name, MappingProposal.GetQuestionId("")), StringComparison.Ordinal));
-
-    /// <summary>Returns the answer to a question. While it is open, the suggestion stands in for it.</summary>
-    public string? Ask(string id, string text, string? suggested, params (string Choice, string Label)[] choices) =>
-        questions.Ask(Name, FormatPrompt.Create(id, text, choices) with { Suggested = suggested }) ?? suggested;
+    public bool AwaitsColumn => questions.OpenIds.Any(
+        id => id == Amounts.AmountId || id.StartsWith(MappingProposal.GetQuestionId(""), StringComparison.Ordinal));
 
     /// <summary>Returns the answer, or else what the file states. Without either, it is asked if it matters.</summary>
     public string? Decide(string id, string? stated, string text, (string, string)[] choices, Func<bool> matters)
     {
-        var value = FindAnswer(id) is not null ? Ask(id, text, null, choices) : IsOpen(id) ? stated : null;
+        var value = questions.IsAnswered(id) ? questions.Ask(id, text, choices) : IsOpen(id) ? stated : null;
         SetOpen(id, IsOpen(id) && value is null);
-        AfterReading.Add(() => _ = IsOpen(id) && !AwaitsColumn && matters() ? Ask(id, text, null, choices) : null);
+        AfterReading.Add(() =>
+        {
+            if (IsOpen(id) && !AwaitsColumn && matters())
+            {
+                questions.Ask(id, text, choices);
+            }
+        });
         return value;
     }
 
-    /// <summary>Opens a question again, whatever its answer was.</summary>
-    public void Reopen(string id, string text, params (string Choice, string Label)[] choices) =>
-        questions.Add(Name, FormatPrompt.Create(id, text, choices));
-
     /// <summary>Asks which of some columns holds a field, and returns it.</summary>
-    public SampledColumn? AskColumn(string id, string text, IEnumerable<SampledColumn> columns,
-        SampledColumn? suggested = null) =>
-        sample.Find(Ask(id, text, suggested?.Name, ToChoices([.. columns.OrderBy(one => one != suggested)])));
+    public SampledColumn? AskColumn(
+        string id, string text, IEnumerable<SampledColumn> columns, SampledColumn? suggested = null) =>
+        sample.Find(questions.Ask(id, text, ToChoices(columns.OrderBy(one => one != suggested)), suggested?.Name));
 
     /// <summary>Adds a warning, unless it is answered or was added before. It never suggests an answer.</summary>
     public void Warn(string id, string text, params (string Choice, string Label)[] choices)
     {
-        var question = FormatPrompt.Create(Questions.GetId(Name, id), $"{Name}: {text}", choices);
-        if (!question.Choices.Contains(TakeAnswer(id), StringComparer.OrdinalIgnoreCase)
+        var question = questions.WithTable(FormatPrompt.Create(id, text, choices));
+        if (!question.Choices.Contains(questions.Take(id), StringComparer.OrdinalIgnoreCase)
             && !Warnings.Exists(other => other.Id == question.Id))
         {
             Warnings.Add(question);
@@ -260,16 +278,6 @@ internal sealed class MappingDraft(TableSample sample, Questions questions)
 
     public static (string, string)[] ToChoices(IEnumerable<SampledColumn> columns) =>
         [.. columns.Select(one => (one.Name, $"{one}")), (None, "None of them")];
-
-    public MappingProposal ToProposal() => new(Name, Mapping, IsUnchanged,
-    [
-        .. sample.Columns.Union(Used).Select(column => new ProposedColumn(column.Name, column.Examples,
-            [.. GetFields(column).Where(target => column.Parts is not [] || this[target]!.Parts is [])])),
-    ])
-    {
-        GetChoices = target => [.. GetChoices(target).Select(column => column.Name)],
-        Step = ColumnStep.Create(this),
-    };
 
     private static Dictionary<string, T> With<T>(
         IEnumerable<KeyValuePair<string, T>> map, string key, T value, bool isPresent = true) =>

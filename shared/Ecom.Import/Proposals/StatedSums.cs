@@ -42,7 +42,7 @@ internal sealed class StatedSums
         ];
         var named = draft.Unused.Where(IsTotal).ToArray();
         var totals = named.Append(draft[Amounts.Total]).OfType<SampledColumn>().Except([_amount]);
-        foreach (var total in draft.Mapping.Packed is null ? totals : [])
+        foreach (var total in !draft.IsPacked ? totals : [])
         {
             var best = readings.GroupBy(reading => GetDifferingShare(total, reading)).MinBy(same => same.Key)!;
             _fits.AddRange(best.Key <= MaxDiffering ? [(total, [.. best], best.Key == 0)] : []);
@@ -60,8 +60,8 @@ internal sealed class StatedSums
                 - (reading.Discount == "order-amount" ? rows.Max(row => row.Off) : 0)
                 + (reading.AddsTax ? Add(rows.Select(row => row.Tax), isTaxPerLine) : 0)
                 + (reading.AddsShipping ? Add(rows.Select(row => row.Shipping), isShippingPerLine) : 0)
-            select Math.Abs(stated - sum) > (0.011m * rows.Length) + (stated / 2000) ? 1.0 : 0).DefaultIfEmpty(1)
-                .Average();
+            select Math.Abs(stated - sum) > (0.011m * rows.Length) + (stated / 2000) ? 1.0 : 0)
+            .DefaultIfEmpty(1).Average();
 
         static decimal Add(IEnumerable<decimal> charges, bool isPerLine) => isPerLine ? charges.Sum() : charges.Max();
 
@@ -112,10 +112,11 @@ internal sealed class StatedSums
         && (column.Is(CommonNames.Vague) || column.Is(Targets.LinePrice) || column.Is(Amounts.Total));
 
     // Returns what all the best readings of a total agree on, if that total can tell.
-    private string? Find(Func<Reading, string> get, Func<SampledColumn, string, bool> canTell) => _fits
-        .Select(fit => fit.Best.Select(get).Distinct().ToArray() is [var only] && canTell(fit.Total, only) ? only
-        : null)
-        .FirstOrDefault(one => one is not null);
+    private string? Find(Func<Reading, string> get, Func<SampledColumn, string, bool> canTell) => (
+        from fit in _fits
+        let values = fit.Best.Select(get).Distinct().ToArray()
+        where values is [var only] && canTell(fit.Total, only)
+        select values[0]).FirstOrDefault();
 
     private sealed record Reading(bool IsUnit, string Discount, bool AddsTax, bool AddsShipping, bool IsOfOrder);
 

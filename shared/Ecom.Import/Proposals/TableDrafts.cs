@@ -9,6 +9,9 @@ internal sealed class TableDrafts(IReadOnlyList<Mapping> userMappings, Questions
     // Different tables often share a header as short as "id,name".
     private const int MaxShortHeader = 3;
 
+    private const string NothingToImport = "there is no table of orders, products, customers, payments or behaviour. "
+        + "If there is, say which with an answer such as holds=orders.";
+
     private readonly List<(Table Table, int HeaderRow, MappingDraft Draft)> _tables = [];
 
     /// <summary>One for each layout. Tables with the same header share that of the first.</summary>
@@ -19,56 +22,83 @@ internal sealed class TableDrafts(IReadOnlyList<Mapping> userMappings, Questions
     /// <exception cref="SetupException">There are none.</exception>
     public (MappedTable Table, MappingDraft Draft)[] Map(IReadOnlyList<IReadOnlyList<Table>> files)
     {
-        var byFile = files.Select(file => file.Select(table => Add(table, isAlone: file.Count == 1)).ToArray())
-            .ToArray();
-        TableKinds.Resolve(byFile);
-        foreach (var draft in All.Where(draft => draft.Kind != RecordKind.Other))
-        {
-            AskAboutNearMiss(draft);
-            ColumnAnswers.ApplyColumns(draft, isAlone: All.Count == 1);
-            Prefill.Fill(draft);
-            ColumnAnswers.ApplyRoles(draft);
-        }
-
-        foreach (var draft in All.Where(draft => draft.Kind != RecordKind.Other))
-        {
-            Prefill.AskForGaps(draft, All);
-            if (draft.IsSales)
-            {
-                Amounts.Resolve(draft, All);
-            }
-
-            Words.Resolve(draft);
-            draft.AfterReading.Add(() => ColumnAnswers.Review(draft));
-        }
-
+        TableKinds.Resolve([.. files.Select(file => file.Select(one => Add(one, isAlone: file.Count == 1)).ToArray())]);
+        var imported = All.FindAll(draft => draft.Kind != RecordKind.Other);
+        imported.ForEach(AssignColumns);
+        imported.ForEach(AskForTheRest);
         All.ForEach(BindToHeader);
         var read = _tables.Where(one => one.Draft.Kind != RecordKind.Other).ToArray();
-        read.LastOrDefault().Draft?.Notes.AddRange(_tables.Except(read)
-            .Select(one => $"{one.Table.Name} is not imported. {one.Draft.Mapping.Advice}".TrimEnd()));
-        return read is []
-            ? throw new SetupException($"{All[0].Name}: " + (All[0].Mapping.Advice ?? "there is no table of orders, "
-                + "products, customers, payments or behaviour. If there is, say which with an answer such as "
-                + "holds=orders."))
-            : [.. read.Select((one, number) => (new MappedTable(one.Table, one.Draft.Mapping, one.HeaderRow, number)
-            {
-                Notes = one.Table == one.Draft.Sample.Table ? one.Draft.Notes : [],
-                Observer = TableSample.Watch([.. one.Draft.Sample.Columns.Where(
-                    column => one.Draft.Mapping.IsCommon || one.Draft.GetFields(column).Any(IsWatched))]),
-            }, one.Draft))];
+        if (read is [])
+        {
+            throw new SetupException($"{All[0].Name}: {All[0].Mapping.Advice ?? NothingToImport}");
+        }
 
-        static bool IsWatched(string target) =>
+        read[^1].Draft.Notes.AddRange(_tables.Except(read)
+            .Select(one => $"{one.Table.Name} is not imported. {one.Draft.Mapping.Advice}".TrimEnd()));
+        return [.. read.Select((one, number) => (ToMapped(one.Table, one.HeaderRow, one.Draft, number), one.Draft))];
+    }
+
+    private void AssignColumns(MappingDraft draft)
+    {
+        AskAboutNearMiss(draft);
+        foreach (var target in draft.Questions.FindIds(MappingProposal.GetQuestionId("")))
+        {
+            ColumnAnswers.ApplyColumn(draft, target, isAlone: All.Count == 1);
+        }
+
+        Prefill.Fill(draft);
+        ColumnAnswers.ApplyRoles(draft);
+    }
+
+    private void AskForTheRest(MappingDraft draft)
+    {
+        new MissingColumns(draft, All).Resolve();
+        if (draft.IsSales)
+        {
+            Amounts.Resolve(draft, All);
+        }
+
+        Words.Resolve(draft);
+        draft.AfterReading.Add(() => ColumnAnswers.Review(draft));
+    }
+
+    private static MappedTable ToMapped(Table table, int headerRow, MappingDraft draft, int number)
+    {
+        var watched = draft.Sample.Columns.Where(one => draft.Mapping.IsCommon || draft.GetFields(one).Any(IsAsked));
+        return new(table, draft.Mapping, headerRow, number)
+        {
+            Notes = table == draft.Sample.Table ? draft.Notes : [],
+            Observer = TableSample.Watch([.. watched]),
+        };
+
+        static bool IsAsked(string target) =>
             Words.Fields.Contains(target) || Targets.IsTax(target) || target == Charges.TaxesIncluded;
+    }
+
+    // A spreadsheet that expects another separator opens each row as one cell. It still splits a row where a value has
+    // its own separator, but most values stay in the first cell.
+    private static bool HasRowsInOneCell(Table table)
+    {
+        var rows = table.Head.Select(row => Array.FindAll(row, cell => cell.Length > 0)).Where(row => row is not []);
+        return rows.Count(IsUnsplit) * 2 > rows.Count();
+
+        static bool IsUnsplit(string[] row) =>
+            ",;\t".Any(sign => row[0].Count(sign) >= MaxShortHeader * Math.Pow(row.Length, row.Length));
+    }
+
+    // Without a header, only the names of the files tell their layouts apart.
+    private static bool HasLayout(TableSample sample, Table table, int headerRow)
+    {
+        var (header, stem) = (TableHeader.GetNames(table, headerRow), TableSample.GetStem(table));
+        var hasSameName = sample.Stem.Where(char.IsLetter).SequenceEqual(stem.Where(char.IsLetter));
+        return header.Length > MaxShortHeader && sample.Header.SequenceEqual(header) && sample.RowCount > 0
+            && TableKinds.MentionsReturns(sample.Stem) == TableKinds.MentionsReturns(stem)
+            && (headerRow != TableHeader.None || hasSameName);
     }
 
     private MappingDraft Add(Table table, bool isAlone)
     {
-        var rows = table.Head.Select(row => Array.FindAll(row, cell => cell.Length > 0)).Where(row => row is not []);
-
-        // A spreadsheet that expects another separator opens each row as one cell. It still splits a row where a value
-        // has its own separator, but most values stay in the first cell.
-        if (isAlone && rows.Count(row => ",;\t".Any(
-            sign => row[0].Count(sign) >= MaxShortHeader * Math.Pow(row.Length, row.Length))) * 2 > rows.Count())
+        if (isAlone && HasRowsInOneCell(table))
         {
             throw new SetupException($"{table.Name}: each row is in one cell. A spreadsheet does this when it opens "
                 + "and saves a file with another separator than it expects. Import the original export, or split the "
@@ -77,15 +107,10 @@ internal sealed class TableDrafts(IReadOnlyList<Mapping> userMappings, Questions
 
         var found = MappingDetector.Find(table, userMappings, CommonNames.Contains);
         var row = found?.Row ?? TableHeader.Find(table);
-        var (header, stem) = (TableHeader.GetNames(table, row), TableSample.GetStem(table));
-        var draft = All.Find(other => other.Recognised == found?.Mapping && header.Length > MaxShortHeader
-            && other.Sample.Header.SequenceEqual(header) && other.Sample.RowCount > 0
-            && TableKinds.MentionsReturns(other.Sample.Stem) == TableKinds.MentionsReturns(stem)
-            && (row != TableHeader.None
-            || other.Sample.Stem.Where(char.IsLetter).SequenceEqual(stem.Where(char.IsLetter))));
+        var draft = All.Find(other => other.Recognised == found?.Mapping && HasLayout(other.Sample, table, row));
         if (draft is null)
         {
-            All.Add(draft = new MappingDraft(new TableSample(table, row), questions));
+            All.Add(draft = new MappingDraft(new TableSample(table, row), questions.About(table.Name)));
             draft.Start(RecordKind.Other);
             if (found is { } known)
             {
@@ -103,8 +128,8 @@ internal sealed class TableDrafts(IReadOnlyList<Mapping> userMappings, Questions
         var unused = userMappings.Except(All.Select(one => one.Recognised).OfType<Mapping>());
         if (draft.Recognised is null && MappingDetector.DescribeNearMiss(draft.Sample.Header, unused) is { } text)
         {
-            draft.Ask("mapping", $"{text} Correct the mapping, or continue without it.", null,
-                ("propose", "Propose another mapping"));
+            draft.Questions.Ask("mapping", $"{text} Correct the mapping, or continue without it.",
+                [("propose", "Propose another mapping")]);
         }
     }
 
@@ -112,6 +137,8 @@ internal sealed class TableDrafts(IReadOnlyList<Mapping> userMappings, Questions
     private void BindToHeader(MappingDraft draft)
     {
         var header = draft.Sample.Header;
+        var needsFileName = (header.Length <= MaxShortHeader && All.Count > 1)
+            || (draft.IsReturns && !header.Any(TableKinds.MentionsReturns));
         draft.IsUnchanged = ReferenceEquals(draft.Mapping, draft.Recognised);
         draft.Mapping = draft.IsUnchanged ? draft.Mapping : draft.Mapping with
         {
@@ -119,9 +146,7 @@ internal sealed class TableDrafts(IReadOnlyList<Mapping> userMappings, Questions
             Name = draft is not { Recognised: null, IsSales: true, HasProducts: false } ? draft.Mapping.Name
                 : draft[Targets.Time] is null ? "order-details" : "order-totals",
             Header = header,
-            File = (header.Length <= MaxShortHeader && All.Count > 1)
-                || (draft.IsReturns && !header.Any(TableKinds.MentionsReturns))
-                ? draft.Sample.Stem : null,
+            File = needsFileName ? draft.Sample.Stem : null,
             KnownBy = [],
             Unless = [],
         };

@@ -13,19 +13,19 @@ internal sealed class TableFormats
     private readonly MappedTable _table;
     private readonly MappingDraft _draft;
     private readonly ReadOptions _options;
-    private readonly Questions _questions;
+    private readonly TableQuestions _questions;
 
     // Whether the dates have a language or a pattern, or the owner has given their order.
     private readonly bool _knowsDates;
 
     /// <summary>Applies what is known before the rows are read.</summary>
-    public TableFormats(MappedTable table, MappingDraft draft, ReadOptions options, Questions questions)
+    public TableFormats(MappedTable table, MappingDraft draft, ReadOptions options, TableQuestions questions)
     {
         (_table, _draft, _options, _questions) = (table, draft, options, questions);
-        table.OrderPrefix = Stores.GetPrefix(Take(Stores.AnswerId));
+        table.OrderPrefix = Stores.GetPrefix(questions.Take(Stores.AnswerId));
         table.RepeatedRows = options.RepeatedRows ?? table.Mapping.RepeatedRows;
         table.Zone = table.Mapping.TimeZone is { } zone ? TimeZoneInfo.FindSystemTimeZoneById(zone) : options.Zone;
-        var given = Take(Dates)
+        var given = questions.Take(Dates)
             ?? (table.Mapping.Dates is { } own && !DateFormat.Parse(own).IsOrder ? own : FindLanguage());
         table.Dates = DateFormat.Parse(given ?? table.Mapping.Dates ?? DateFormat.DayFirst.Name);
         _knowsDates = given is not null;
@@ -45,32 +45,44 @@ internal sealed class TableFormats
     public void Resolve()
     {
         // A spreadsheet that has saved a known export with semicolons has changed its formats too.
-        var stated = _draft.IsPreset && _table.Mapping.DecimalSeparator is not null
-            && _table.Table is TextTable { Separator: "semicolon" } ? null : _table.Mapping;
-        var isClear = _table.Numbers.TryChoose(stated?.DecimalSeparator ?? default, out var point);
-        _table.DecimalSeparator = isClear && Take(Decimal) is null ? point
-            : Ask(Decimal, $"Is the decimal separator a point or a comma, in values such as {_table.Numbers.Example}?",
-                ("point", "Point, as in 1,250.50"), ("comma", "Comma, as in 1.250,50")) switch { "comma" =>
-                    ',', "point" => '.', _ => point };
-        if (!_knowsDates)
-        {
-            isClear = _table.Times.TryChoose(stated?.Dates is null ? null : _table.Dates, out var order);
-            _table.Dates = order;
-            _ = isClear ? null
-                : Ask(Dates, $"Does a date such as {_table.Times.Example} begin with the day or the month?",
-                (DateFormat.DayFirst.Name, "The day"), (DateFormat.MonthFirst.Name, "The month"));
-        }
+        var isResaved = _draft.IsPreset && _table.Mapping.DecimalSeparator is not null
+            && _table.Table is TextTable { Separator: "semicolon" };
+        ResolveNumbers(isResaved ? null : _table.Mapping.DecimalSeparator);
+        var showsDates = !_knowsDates && ResolveDates(isResaved || _table.Mapping.Dates is null ? null : _table.Dates);
 
         // The next file may not show its formats.
         _draft.Mapping = _draft.Mapping with
         {
-            Dates = Take(Dates) is not null || (!_knowsDates && isClear && _table.Times.Example is not null)
-            ? _table.Dates.Name : _draft.Mapping.Dates,
-            DecimalSeparator = Take(Decimal) is null ? _draft.Mapping.DecimalSeparator : _table.DecimalSeparator,
+            Dates = _questions.IsAnswered(Dates) || showsDates ? _table.Dates.Name : _draft.Mapping.Dates,
+            DecimalSeparator =
+                _questions.IsAnswered(Decimal) ? _table.DecimalSeparator : _draft.Mapping.DecimalSeparator,
         };
         RequireValues();
-        _table.Currency = _options.Currency ?? FindCurrency();
+        _table.Currency = _options.Currency ?? (_table.SharedSign is { } sign ? FindCurrency(sign) : null);
         _table.Export.Resolve(_table, _questions);
+    }
+
+    private void ResolveNumbers(char? stated)
+    {
+        var isClear = _table.Numbers.TryChoose(stated ?? default, out var point);
+        var text = $"Is the decimal separator a point or a comma, in values such as {_table.Numbers.Example}?";
+        var answer = isClear && !_questions.IsAnswered(Decimal) ? null
+            : Ask(Decimal, text, ("point", "Point, as in 1,250.50"), ("comma", "Comma, as in 1.250,50"));
+        _table.DecimalSeparator = answer switch { "comma" => ',', "point" => '.', _ => point };
+    }
+
+    // Returns whether the values show which of day and month comes first.
+    private bool ResolveDates(DateFormat? stated)
+    {
+        var isClear = _table.Times.TryChoose(stated, out var order);
+        _table.Dates = order;
+        if (!isClear)
+        {
+            Ask(Dates, $"Does a date such as {_table.Times.Example} begin with the day or the month?",
+                (DateFormat.DayFirst.Name, "The day"), (DateFormat.MonthFirst.Name, "The month"));
+        }
+
+        return isClear && _table.Times.Example is not null;
     }
 
     private void RequireValues()
@@ -94,49 +106,54 @@ internal sealed class TableFormats
             throw new SetupException(time.IsClock
                 ? $"{_draft.Name}: {time.Name} has times of day but no dates. Export the file again with the dates."
                 : $"{_draft.Name}: '{time.Examples[0]}' in {time.Name} is no date of a usual form. Choose another "
-                + $"column, or "
-                    + "give the dates' pattern, as in dates=d.M.yyyy H.mm.");
+                    + "column, or give the dates' pattern, as in dates=d.M.yyyy H.mm.");
         }
     }
 
     // The names of some months are the same in many languages.
     private string? FindLanguage()
     {
-        var unread = _draft[Targets.Time]?.Words.Where(one => one.Any(char.IsLetter) && !DateFormat.IsDate(one))
-            .ToArray() ?? [];
-        var languages = unread is [] ? []
-            : DateFormat.Languages.Where(one => unread.All(text => one.TryRead(text, _table.Zone, out _))).ToArray();
-        return languages.Length < 2 ? languages.FirstOrDefault()?.Name
-            : Ask(Dates, $"In which language is the date {unread[0]}?",
-            [.. languages.Select(one => (one.Name, one.Culture.EnglishName))]) ?? languages[0].Name;
+        var words = _draft[Targets.Time]?.Words ?? [];
+        var unread = words.Where(one => one.Any(char.IsLetter) && !DateFormat.IsDate(one)).ToArray();
+        (string Name, string Label)[] languages =
+        [
+            .. from language in unread is [] ? [] : DateFormat.Languages
+               where unread.All(text => language.TryRead(text, _table.Zone, out _))
+               select (language.Name, language.Culture.EnglishName),
+        ];
+        var answer = languages.Length > 1 ? Ask(Dates, $"In which language is the date {unread[0]}?", languages) : null;
+        return answer ?? languages.FirstOrDefault().Name;
     }
 
     private string[] FindGroupedIds()
     {
-        var grouped = _table.Fields.Where(target => Targets.IsId(target) && _draft[target] is { } column
-            && SpreadsheetId.AreGrouped(column.Filled)).ToArray();
+        var grouped = _table.Fields.Where(Targets.IsId)
+            .Where(target => _draft[target] is { } column && SpreadsheetId.AreGrouped(column.Filled)).ToArray();
         var example = grouped.SelectMany(target => _draft[target]!.Filled)
             .FirstOrDefault(id => SpreadsheetId.Ungroup(id) != id);
-        Take("ids");
-        return example is not null && Ask("ids",
-            $"Ids such as {example} have a thousands separator, as spreadsheets add it, and would not match "
-                + $"{SpreadsheetId.Ungroup(example)} elsewhere. "
-                + "Are they numbers? If they were imported as written before, keep them so, or everything counts "
-                + "twice.",
-            ("numbers", "They are numbers"), ("as-written", "Keep them as they are written")) == "numbers" ? grouped
-                : [];
+        _questions.Take("ids");
+        if (example is null)
+        {
+            return [];
+        }
+
+        var text = $"Ids such as {example} have a thousands separator, as spreadsheets add it, and would not match "
+            + $"{SpreadsheetId.Ungroup(example)} elsewhere. Are they numbers? If they were imported as written before, "
+            + "keep them so, or everything counts twice.";
+        var answer = Ask("ids", text, ("numbers", "They are numbers"), ("as-written", "Keep them as they are written"));
+        return answer == "numbers" ? grouped : [];
     }
 
     // "$" means USD unless the shop uses another dollar, and likewise "元" CNY. Crown and yen signs are ambiguous.
-    private string? FindCurrency() =>
-        _table.SharedSign is not { } sign ? null
-            : Take("currency") is null && CurrencySign.Sharing(sign).Contains(_options.ShopCurrency) ? null
-            : Take("currency") is null && sign is "$" or "元" ? CurrencySign.Sharing(sign)[0]
-            : Ask("currency", $"Amounts are in {sign.ToLowerInvariant()}. Which currency is it?",
-            [.. CurrencySign.Sharing(sign).Select(one => (one, one))]);
-
-    private string? Take(string id) => _questions.Take(_table.Table.Name, id);
+    private string? FindCurrency(string sign)
+    {
+        var (codes, isAnswered) = (CurrencySign.Sharing(sign), _questions.IsAnswered("currency"));
+        var text = $"Amounts are in {sign.ToLowerInvariant()}. Which currency is it?";
+        return !isAnswered && codes.Contains(_options.ShopCurrency) ? null
+            : !isAnswered && sign is "$" or "元" ? codes[0]
+            : Ask("currency", text, [.. codes.Select(code => (code, code))]);
+    }
 
     private string? Ask(string id, string text, params (string, string)[] choices) =>
-        _questions.Ask(_table.Table.Name, FormatPrompt.Create(id, text, choices) with { Option = $"--{id}" });
+        _questions.Ask(FormatPrompt.Create(id, text, choices) with { Option = $"--{id}" });
 }

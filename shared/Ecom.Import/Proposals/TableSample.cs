@@ -6,8 +6,7 @@ namespace Ecom.Import.Proposals;
 /// <summary>The first rows of a table, by column.</summary>
 internal sealed class TableSample
 {
-    public const int MaxValueLength = 500;
-
+    private const int MaxValueLength = 500;
     private const int MaxRows = 3000;
     private const int MaxCells = 60_000;
     private const int MaxColumns = 1000;
@@ -17,9 +16,7 @@ internal sealed class TableSample
         (Table, HeaderRow, Header) = (table, headerRow, TableHeader.GetNames(table, headerRow));
         var width = Math.Min(Header.Length, MaxColumns);
         var rows = ReadRows().Take(Math.Min(MaxRows, MaxCells / Math.Max(1, width)))
-            .Select(row => Enumerable.Range(0, width).Select(at => GetCell(row, at) is [_, ..] cell ? $"{cell}" : null)
-            .ToArray())
-            .ToArray();
+            .Select(row => GetCells(row).Take(width).ToArray()).ToArray();
         var keys = ColumnName.GetIndexes(Header, isCommon: true).ToLookup(one => one.Value, one => one.Key);
         RowCount = rows.Length;
         Columns =
@@ -37,14 +34,6 @@ internal sealed class TableSample
                    Keys = [.. keys[column.Index].Select(one => one.Replace("cents", "")), .. GetAliases(column.Item)],
                },
         ];
-
-        // "id" in users.csv is the user's id, and "Quantity (pcs)" is the quantity.
-        string[] GetAliases(string name) =>
-            name.Split('(', '（', ')', '）') is [var bare, { Length: <= 3 } and not "%", ""]
-            ? [ColumnName.Normalise(bare)]
-            : ColumnName.Normalise(name) is "id" or "name" && ColumnName.Normalise(Stem).TrimEnd('s') is var subject
-                && CommonNames.Rank(subject + "id", Targets.Location) is null ? [subject + ColumnName.Normalise(name)]
-                : [];
     }
 
     public Table Table { get; }
@@ -64,7 +53,7 @@ internal sealed class TableSample
 
     /// <summary>Returns the column with a name, or the columns that it joins; null if there is none.</summary>
     public SampledColumn? Find(string? name) => name?.Split(Mappings.Columns.Join)
-        .Select(part => Array.Find(Columns, column => Questions.AreAlike(column.Name, part.Trim()))).ToArray()
+        .Select(part => Array.Find(Columns, column => Questions.Alike.Equals(column.Name, part.Trim()))).ToArray()
         is { } parts && !parts.Contains(null) ? SampledColumn.Join(parts!) : null;
 
     /// <summary>Returns an action that adds the values of any row to the words of some columns.</summary>
@@ -78,6 +67,22 @@ internal sealed class TableSample
             }
         }
     };
+
+    // "id" in users.csv is the user's id, and "Quantity (pcs)" is the quantity.
+    private string[] GetAliases(string name)
+    {
+        if (name.Split('(', '（', ')', '）') is [var bare, { Length: <= 3 } and not "%", ""])
+        {
+            return [ColumnName.Normalise(bare)];
+        }
+
+        var (key, subject) = (ColumnName.Normalise(name), ColumnName.Normalise(Stem).TrimEnd('s'));
+        var isOfSubject = key is "id" or "name" && CommonNames.Rank(subject + "id", Targets.Location) is null;
+        return isOfSubject ? [subject + key] : [];
+    }
+
+    private static IEnumerable<string?> GetCells(TableReader row) =>
+        Enumerable.Range(0, row.Count).Select(column => GetCell(row, column) is [_, ..] cell ? $"{cell}" : null);
 
     private static ReadOnlySpan<char> GetCell(TableReader row, int column)
     {
@@ -93,8 +98,7 @@ internal sealed class TableSample
         for (var row = 0; rows.Read(); row++)
         {
             if (row > HeaderRow && shape.FindError(rows) is null && !rows.IsBlank && !shape.RepeatsHeader(rows)
-                && !shape.IsFooter(rows) && !CellValues.IsTotal(Enumerable.Range(0, rows.Count)
-                    .Select(column => $"{GetCell(rows, column)}").FirstOrDefault(cell => cell.Length > 0)))
+                && !shape.IsFooter(rows) && !CellValues.IsTotal(GetCells(rows).OfType<string>().FirstOrDefault()))
             {
                 yield return rows;
             }

@@ -23,29 +23,37 @@ internal static class Words
         (OrderState.Refund, "A sale that was refunded"),
     ];
 
+    private static readonly (string, string)[] _returns =
+        [(OrderState.Refund, "Refunded"), (OrderState.None, "Not refunded, or not yet")];
+
     /// <summary>The fields whose words decide what a row is.</summary>
     public static string[] Fields { get; } = [Targets.Status, Targets.PaymentStatus, Targets.Type, Targets.Event];
 
     /// <summary>Returns whether a column has names of behaviour, such as "view" and "cart".</summary>
-    public static bool HoldsEvents(SampledColumn column) =>
-        new FieldWords(MappingFile.Presets.Single(one => one.Name == "events"), Targets.Event) is var events
-        && column.Words.Any(
-            word => events.Translate(word) is "Product Viewed" or "Product Added" or "Product Clicked" or "page")
-        && column.Filled.Count(word => events.Translate(word) != word) * 2 > column.Filled.Length;
+    public static bool HoldsEvents(SampledColumn column)
+    {
+        var events = new FieldWords(MappingFile.Presets.Single(one => one.Name == "events"), Targets.Event);
+        var meanings = column.Words.Select(events.Translate);
+        return meanings.Any(one => one is "Product Viewed" or "Product Added" or "Product Clicked" or "page")
+            && column.Filled.Count(word => events.Translate(word) != word) * 2 > column.Filled.Length;
+    }
 
     /// <summary>Returns whether a column tells sales from credit notes, rather than shirts from mugs.</summary>
-    public static bool HasTypes(SampledColumn column) =>
-        column.Words.Any(new FieldWords(MappingFile.CommonOrders, Targets.Type).Means);
+    public static bool HasTypes(SampledColumn column) => column.Words
+        .Select(new FieldWords(MappingFile.CommonOrders, Targets.Type).Translate)
+        .Any(type => type is OrderState.Sale or OrderState.None or OrderState.Refund);
 
-    public static bool HasStatuses(SampledColumn column) => !column.IsNumber && column.Words.Any(word =>
-        word != OrderState.None && new FieldWords(MappingFile.CommonOrders, Targets.Status)
-            .Translate(word) is OrderState.None or OrderState.Refund);
+    public static bool HasStatuses(SampledColumn column) =>
+        !column.IsNumber && FindStatuses(column, OrderState.None, OrderState.Refund) is not [];
 
     /// <summary>Returns whether a column divides the rows into a few groups. An empty cell is a word too.</summary>
-    public static bool AreFew(SampledColumn column) => column.Words.Count is > 0 and <= SampledColumn.FewWords
-        && (HasStatuses(column) || (!column.IsDate && !column.IsClock && !column.IsEmail
-            && (column.Words.Count < column.Values.Length || column.IsFlag)
-            && (column.Words.Count > 1 || column.Values.Contains(null))));
+    public static bool AreFew(SampledColumn column)
+    {
+        var repeats = column.Words.Count < column.Values.Length || column.IsFlag;
+        var varies = column.Words.Count > 1 || column.Values.Contains(null);
+        return column.Words.Count is > 0 and <= SampledColumn.FewWords
+            && (HasStatuses(column) || (repeats && varies && !column.IsDate && !column.IsClock && !column.IsEmail));
+    }
 
     public static void Resolve(MappingDraft draft)
     {
@@ -54,8 +62,8 @@ internal static class Words
             UseCommonWords(draft);
         }
 
-        foreach (var target in Fields.Where(one => draft[one] is not null
-            && draft.Kind is RecordKind.Orders or RecordKind.Events))
+        var hasStates = draft.Kind is RecordKind.Orders or RecordKind.Events;
+        foreach (var target in Fields.Where(one => hasStates && draft[one] is not null))
         {
             Resolve(draft, target, draft[target]!);
         }
@@ -65,45 +73,59 @@ internal static class Words
     public static void Mark(MappingDraft draft, SampledColumn column, string role)
     {
         var (target, meaning) = role == Targets.Cancelled ? (role, "yes") : (Targets.PaymentStatus, role);
-        var state = role == Targets.Cancelled ? OrderState.None : role;
-        var statuses = new FieldWords(MappingFile.CommonOrders, Targets.Status);
-        var marks = column.Words.Where(word => word != OrderState.None && statuses.Translate(word) == state).ToArray();
+        var marks = FindStatuses(column, role == Targets.Cancelled ? OrderState.None : role);
+        var denials = column.Words.Where(word => RecordValues.ParseFlag(word) == false).Union(["no", "false", "0"]);
         draft.Set(target, column);
         draft.SetWord(target, Others, marks is [] ? meaning : "");
-        foreach (var word in marks is []
-            ? column.Words.Where(word => RecordValues.ParseFlag(word) == false).Union(["no", "false", "0"]) : marks)
+        foreach (var word in marks is [] ? denials : marks)
         {
             draft.SetWord(target, word, marks is [] ? "" : meaning);
         }
     }
 
+    // Returns the words that are common names of some states.
+    private static string[] FindStatuses(SampledColumn column, params string[] states)
+    {
+        var statuses = new FieldWords(MappingFile.CommonOrders, Targets.Status);
+        return [.. column.Words.Where(word => word != OrderState.None && states.Contains(statuses.Translate(word)))];
+    }
+
     private static void UseCommonWords(MappingDraft draft)
     {
-        foreach (var (target, words) in MappingFile.Presets.Where(
-            one => one is { IsCommon: true, Holds: RecordKind.Orders or RecordKind.Products or RecordKind.Events })
-            .SelectMany(one => one.Words).Where(one => one.Key != Targets.Status && draft[one.Key] is not null))
+        var common = MappingFile.Presets.Where(one => one.IsCommon)
+            .Where(one => one.Holds is RecordKind.Orders or RecordKind.Products or RecordKind.Events)
+            .SelectMany(one => one.Words);
+        foreach (var (target, words) in common.Where(one => one.Key != Targets.Status && draft[one.Key] is not null))
         {
             draft.SetWords(target, draft.Mapping.Words.GetValueOrDefault(target) ?? words);
         }
 
         if (draft.Kind == RecordKind.Events && draft[Targets.Event] is null)
         {
-            draft.SetAlways(Targets.Event, draft.Ask(Targets.Event, "What did the person do in each row?",
-                draft.Lacks("rating") ? null : "Product Reviewed", _events) ?? OrderState.None);
+            var suggested = draft.Lacks("rating") ? null : "Product Reviewed";
+            var name = draft.Questions.Ask(Targets.Event, "What did the person do in each row?", _events, suggested);
+            draft.SetAlways(Targets.Event, name ?? OrderState.None);
         }
 
-        if (draft.IsSales && draft.Lacks(Targets.PaymentStatus, "refunded", Targets.Returned)
-            && draft.Match(Targets.PaymentStatus, "isRefunded").FirstOrDefault(one => one.IsFlag && !one.IsNumber)
-            is { } flag)
+        var flag = Array.Find(draft.Match(Targets.PaymentStatus, "isRefunded"), one => one.IsFlag && !one.IsNumber);
+        if (flag is not null && draft.IsSales && draft.Lacks(Targets.PaymentStatus, "refunded", Targets.Returned))
         {
             Mark(draft, flag, OrderState.Refund);
         }
 
         if (draft.IsSales && draft[Targets.Status] is null && draft.Lacks(Targets.PaymentStatus)
-            && draft.Match("paidTime") is [var paid, ..]
-            && draft.Orders.Any(rows => rows.All(row => paid.Values[row] is null))
-            && draft.Ask("unpaid", $"Some orders have no value in {paid.Name}. Are they sales?", null,
-                (OrderState.None, "No, leave them out as unpaid"), (OrderState.Sale, "Yes")) == OrderState.None)
+            && draft.MatchBest("paidTime") is { } paid)
+        {
+            AskAboutUnpaid(draft, paid);
+        }
+    }
+
+    private static void AskAboutUnpaid(MappingDraft draft, SampledColumn paid)
+    {
+        var text = $"Some orders have no value in {paid.Name}. Are they sales?";
+        (string, string)[] choices = [(OrderState.None, "No, leave them out as unpaid"), (OrderState.Sale, "Yes")];
+        if (draft.Orders.Any(rows => rows.All(row => paid.Values[row] is null))
+            && draft.Questions.Ask("unpaid", text, choices) == OrderState.None)
         {
             draft.Set(Targets.Status, paid);
             draft.SetAlways(Targets.Status, "unpaid");
@@ -116,40 +138,38 @@ internal static class Words
     private static void Resolve(MappingDraft draft, string target, SampledColumn column)
     {
         var (prefix, choices) = target == Targets.Event ? ("event.", _events)
-            : draft.IsReturns
-            ? ("return.", [(OrderState.Refund, "Refunded"), (OrderState.None, "Not refunded, or not yet")])
+            : draft.IsReturns ? ("return.", _returns)
             : ("status.", _states);
         var (known, own) = (new FieldWords(draft.Mapping, target), draft.Mapping.Words.GetValueOrDefault(target));
-        var given = draft.FindAnswerIds(prefix).Where(word => word != Others || own?.ContainsKey(Others) != true)
-            .ToArray();
-        foreach (var word in given.Where(word => IsChoice(draft.FindAnswer(prefix + word))))
+        var given = Array.FindAll(draft.Questions.FindIds(prefix), id => id != Others || own?.ContainsKey(id) != true);
+        foreach (var word in given.Where(word => IsChoice(draft.Questions.Find(prefix + word))))
         {
-            draft.SetWord(target, word, draft.FindAnswer(prefix + word)!);
+            draft.SetWord(target, word, draft.Questions.Find(prefix + word)!);
         }
 
+        draft.AfterReading.Add(AskForWords);
+
         // The answer about all other words is saved for those of this file, so that a new one is asked.
-        draft.AfterReading.Add(() =>
+        void AskForWords()
         {
             draft.SetWords(target, own);
-            var needsAll = !draft.Mapping.Extract.ContainsKey(target)
-                && (draft.Mapping.IsCommon || target is Targets.Status or Targets.PaymentStatus);
-            _ = given.Contains(Others) ? draft.TakeAnswer(prefix + Others) : null;
+            var hasOthers = given.Contains(Others) && draft.Questions.Take(prefix + Others) is not null;
             foreach (var word in column.Words.DistinctBy(FieldWords.Normalise))
             {
-                var id = Array.Find(given, one => FieldWords.Normalise(one) == FieldWords.Normalise(word))
-                    ?? (needsAll && known.Translate(word) is { } meaning && !IsChoice(meaning)
-                    ? (given.Contains(Others) ? Others : word) : null);
-                if (id is not null && draft.Ask(prefix + id, $"What does '{word}' in the column {column.Name} mean?",
-                    null, choices) is { } answer)
+                var answered = Array.Find(given, one => FieldWords.Normalise(one) == FieldWords.Normalise(word));
+                var id = answered ?? (!IsUnknown(word) ? null : hasOthers ? Others : word);
+                var text = $"What does '{word}' in the column {column.Name} mean?";
+                if (id is not null && draft.Questions.Ask(prefix + id, text, choices) is { } answer)
                 {
                     draft.SetWord(target, word, answer);
                 }
             }
-        });
+        }
+
+        bool IsUnknown(string word) => !draft.Mapping.Extract.ContainsKey(target)
+            && (draft.Mapping.IsCommon || target is Targets.Status or Targets.PaymentStatus)
+            && known.Translate(word) is { } meaning && !IsChoice(meaning);
 
         bool IsChoice(string? meaning) => choices.Any(choice => choice.Item1 == meaning);
     }
-
-    private static bool Means(this FieldWords words, string word) =>
-        words.Translate(word) is OrderState.Sale or OrderState.None or OrderState.Refund;
 }

@@ -24,13 +24,13 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
     public IReadOnlyList<MappedTable> Tables => _tables;
 
     /// <summary>How each table is read. It is also set when reading fails with open questions.</summary>
-    public IReadOnlyList<MappingProposal> Proposals => _drafts.ConvertAll(draft => draft.ToProposal());
+    public IReadOnlyList<MappingProposal> Proposals => _drafts.ConvertAll(ColumnStep.Propose);
 
     /// <summary>The mappings to save, including the answers so far.</summary>
     public IReadOnlyList<Mapping> Mappings => [.. _drafts.Select(draft => draft.Mapping).Distinct()];
 
     /// <summary>Whether the user has said which store the orders come from.</summary>
-    public bool KnowsStore => _tables.Any(table => _questions.Find(table.Table.Name, Stores.AnswerId) is not null);
+    public bool KnowsStore => _tables.Any(table => _questions.About(table.Table.Name).IsAnswered(Stores.AnswerId));
 
     /// <summary>The questions that must be answered before the reading may be imported.</summary>
     public IReadOnlyList<FormatPrompt> OpenQuestions => _questions.Open;
@@ -73,14 +73,15 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
     /// <summary>Returns the tables of a file without reading their rows.</summary>
     public IReadOnlyList<Table> Open(ByteSource file)
     {
+        var questions = _questions.About(file.Name);
         try
         {
-            return TableFile.Open(file, new(
-                _questions.Take(file.Name, TextEncoding.QuestionId), _questions.Take(file.Name, TextTable.QuestionId)));
+            return TableFile.Open(
+                file, new(questions.Take(TextEncoding.QuestionId), questions.Take(TextTable.QuestionId)));
         }
         catch (SetupException unknown) when (unknown.Prompts is [var question])
         {
-            _questions.Add(file.Name, question);
+            questions.Add(question);
             RequireAnswers();
             throw;
         }
@@ -97,7 +98,8 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
         {
             GetSize = record => record.Size,
         };
-        var formats = Array.ConvertAll(mapped, one => new TableFormats(one.Table, one.Draft, options, _questions));
+        var formats = Array.ConvertAll(mapped, one =>
+            new TableFormats(one.Table, one.Draft, options, _questions.About(one.Table.Table.Name)));
         TableFormats.ResolveIds(formats);
         foreach (var table in _tables)
         {

@@ -1,5 +1,4 @@
 using Ecom.Import.Events;
-using Ecom.Import.Mappings;
 
 namespace Ecom.Import.Sending;
 
@@ -64,7 +63,8 @@ public sealed class ImportClient(IngestionGateway gateway)
         if (import is { State: ImportStates.NeedsInput, Preview.Questions: var questions })
         {
             await gateway.SendAsync<object?>(HttpMethod.Post, $"{path}/cancel", () => null, cancellation);
-            throw new SetupException(string.Join('\n', questions.Select(Questions.Describe))) { Prompts = questions };
+            var message = string.Join('\n', questions.Select(question => question.Describe()));
+            throw new SetupException(message) { Prompts = questions };
         }
 
         return import.State == ImportStates.Completed ? import.Report! : throw new SetupException(import.Error!);
