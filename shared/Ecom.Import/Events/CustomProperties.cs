@@ -7,21 +7,6 @@ namespace Ecom.Import.Events;
 /// <summary>Writes the free-form properties of a custom event.</summary>
 public static class CustomProperties
 {
-    // A mapped field is written under this name and takes precedence.
-    private static readonly Dictionary<string, string> _fields = new(StringComparer.Ordinal)
-    {
-        ["product_id"] = Targets.Product,
-        ["category"] = "category",
-        ["query"] = "query",
-        ["path"] = "path",
-        ["recommendation_id"] = "recommendation",
-        ["quantity"] = Targets.Quantity,
-        ["price"] = Targets.Price,
-        ["currency"] = Targets.Price,
-        ["rating"] = "rating",
-        ["position"] = "position",
-    };
-
     /// <summary>Writes the members of the row's JSON properties object.</summary>
     public static void Write(Utf8JsonWriter to, Record row, RowErrors errors)
     {
@@ -36,12 +21,19 @@ public static class CustomProperties
             return;
         }
 
-        foreach (var member in properties.EnumerateObject())
+        foreach (var member in properties.EnumerateObject().Where(member => !IsMapped(row, member.Name)))
         {
-            if (!_fields.TryGetValue(member.Name, out var field) || row[field] is null)
-            {
-                member.WriteTo(to);
-            }
+            member.WriteTo(to);
         }
     }
+
+    // A mapped field is written under this name and takes precedence.
+    private static bool IsMapped(Record row, string name) => name switch
+    {
+        "product_id" => row[Targets.Product],
+        "recommendation_id" => row["recommendation"],
+        "currency" => row[Targets.Price],
+        "category" or "query" or "path" or "quantity" or "price" or "rating" or "position" => row[name],
+        _ => null,
+    } is not null;
 }

@@ -82,7 +82,9 @@ public sealed class OtherEvents(EventJson json, People people)
             WriteTexts(to, row, rows);
             if (_lists.Contains(name) && rows.First(Targets.Product) is not null)
             {
-                WriteProducts(to, rows);
+                var products = rows.Select(one => one[Targets.Product]).OfType<string>();
+                to.WritePropertyName("products");
+                JsonSerializer.Serialize(to, products.Select(product => new { product_id = product }));
             }
 
             EventJson.Write(to, "quantity", row.Number(Targets.Quantity, errors));
@@ -104,19 +106,6 @@ public sealed class OtherEvents(EventJson json, People people)
         {
             Rows = _lists.Contains(name) ? [.. rows.Select(one => one.Place).Distinct()] : [row.Place],
         };
-    }
-
-    private static void WriteProducts(Utf8JsonWriter to, IReadOnlyList<Record> rows)
-    {
-        to.WriteStartArray("products");
-        foreach (var product in rows.Select(row => row[Targets.Product]).OfType<string>())
-        {
-            to.WriteStartObject();
-            to.WriteString("product_id", product);
-            to.WriteEndObject();
-        }
-
-        to.WriteEndArray();
     }
 
     private static void WriteTexts(Utf8JsonWriter to, Record row, IReadOnlyList<Record> rows)

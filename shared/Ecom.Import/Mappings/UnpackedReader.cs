@@ -1,5 +1,3 @@
-using System.Text;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Ecom.Import.Tables;
 
@@ -89,27 +87,16 @@ internal sealed class UnpackedReader(PackedLines packed, string[] header, string
 
     private IEnumerable<string?[]> ReadJson(string?[] row)
     {
-        IReadOnlyList<Dictionary<string, string>> parts;
-        try
+        var list = packed.In.Names[0];
+        var text = row[_columns[0]] ?? "";
+        if (text.Length == 0 || JsonFile.TryParse(text) is not { } json)
         {
-            parts = row[_columns[0]] is { Length: > 0 } text ? JsonCells.Flatten(JsonElement.Parse(text)) : [];
-        }
-        catch (JsonException)
-        {
-            _error = $"'{packed.In.Names[0]}' holds no JSON";
+            _error = text.Length > 0 ? $"'{list}' holds no JSON" : _error;
             return [];
         }
 
-        return parts.Select(part =>
-        {
-            var line = row.ToArray();
-            foreach (var (index, name) in added.Index())
-            {
-                line[header.Length + index] = part.GetValueOrDefault(name[(packed.In.Names[0].Length + 1)..]);
-            }
-
-            return line;
-        });
+        return JsonCells.Flatten(json).Select(part => (string?[])
+            [.. row[..header.Length], .. added.Select(name => part.GetValueOrDefault(name[(list.Length + 1)..]))]);
     }
 
     private List<string?[]> Split(string?[] row, string between)
@@ -201,16 +188,12 @@ internal sealed class UnpackedReader(PackedLines packed, string[] header, string
     // any whitespace.
     private static Regex CreateRegex(string line)
     {
-        var expression = new StringBuilder("^");
-        foreach (var part in Regex.Split(line, @"(\{\w*\}|\s+)").Where(part => part.Length > 0))
+        var parts = Regex.Split(line, @"(\{\w*\}|\s+)").Where(part => part.Length > 0).Select(part => part switch
         {
-            expression.Append(part is "{}" ? ".*?"
-                : IsPlaceholder(part) ? $"(?<{part[1..^1]}>{GetPattern(part[1..^1])})"
-                : string.IsNullOrWhiteSpace(part) ? @"\s*"
-                : Regex.Escape(part));
-        }
-
-        return new Regex(
-            expression.Append('$').ToString(), RegexOptions.NonBacktracking | RegexOptions.IgnoreCase);
+            "{}" => ".*?",
+            ['{', .. var field, '}'] => $"(?<{field}>{GetPattern(field)})",
+            _ => string.IsNullOrWhiteSpace(part) ? @"\s*" : Regex.Escape(part),
+        });
+        return new Regex($"^{string.Concat(parts)}$", RegexOptions.NonBacktracking | RegexOptions.IgnoreCase);
     }
 }

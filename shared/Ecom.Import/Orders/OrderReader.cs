@@ -176,20 +176,10 @@ public sealed class OrderReader(People people, Catalogue catalogue)
 
     private static DateTimeOffset Earliest(IReadOnlyList<Record> rows, RowErrors errors)
     {
-        DateTimeOffset? earliest = null;
-        string? last = null;
-        foreach (var row in rows)
-        {
-            // The lines of an order usually share one time, so parse it only once.
-            var text = row.Raw(Targets.Time);
-            if (text is not null && !ReferenceEquals(text, last) && row.Time(Targets.Time, errors) is { } time)
-            {
-                earliest = earliest is null || time < earliest ? time : earliest;
-            }
-
-            last = text;
-        }
-
+        // The lines of an order usually share one time, so parse it only once.
+        var earliest = rows
+            .Where((row, at) => at == 0 || !ReferenceEquals(row.Raw(Targets.Time), rows[at - 1].Raw(Targets.Time)))
+            .Min(row => row.Time(Targets.Time, errors));
         if (earliest is null && errors.Found.Count == 0)
         {
             errors.Add(rows[0], "the order has no time", Targets.Time);

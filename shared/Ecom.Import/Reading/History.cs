@@ -21,14 +21,11 @@ public sealed class History : IDisposable
 
     private ulong _content;
 
-    private History(IReadOnlyList<MappedTable> tables, RejectedRows rejected, Catalogue catalogue, EventJson json) =>
-        (Tables, Rejected, Catalogue, Json) = (tables, rejected, catalogue, json);
+    public required IReadOnlyList<MappedTable> Tables { get; init; }
 
-    public IReadOnlyList<MappedTable> Tables { get; }
+    public required RejectedRows Rejected { get; init; }
 
-    public RejectedRows Rejected { get; }
-
-    public Catalogue Catalogue { get; }
+    public required Catalogue Catalogue { get; init; }
 
     public People People { get; } = new();
 
@@ -38,7 +35,7 @@ public sealed class History : IDisposable
     public ImportProof? Proof { get; internal set; }
 
     /// <summary>The event serializer, which also holds the time shift.</summary>
-    public EventJson Json { get; }
+    public required EventJson Json { get; init; }
 
     /// <summary>A hash that is equal for the same files read with the same options.</summary>
     public string Fingerprint => $"{EventCount}-{_content:x16}";
@@ -63,9 +60,9 @@ public sealed class History : IDisposable
     public static History Create(IEnumerable<Record> records, IReadOnlyList<MappedTable> tables, RejectedRows rejected,
         Catalogue catalogue, TimeSpan shift, DateTimeOffset now)
     {
-        var history = new History(tables, rejected, catalogue, new EventJson(shift));
-        var orders = new OrderIntake(history.People, catalogue, history.Figures, history.Json, now.AddDays(1),
-            history.Add);
+        var history = new History { Tables = tables, Rejected = rejected, Catalogue = catalogue, Json = new(shift) };
+        var orders = new OrderIntake(
+            history.People, catalogue, history.Figures, history.Json, now.AddDays(1), history.Add);
         var others = new OtherEvents(history.Json, history.People);
         foreach (var group in Groups(records))
         {

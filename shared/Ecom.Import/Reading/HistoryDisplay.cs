@@ -12,7 +12,8 @@ public static class HistoryDisplay
 
     /// <summary>Returns one line per table, followed by the totals.</summary>
     public static IEnumerable<string> Lines(History history, ImportReport report, ShopSettings shop) =>
-        RawLines(history, report, shop).Select(ToPlainText);
+        history.Tables.SelectMany(table => Indent(table.Notes).Prepend(TableLine(table)))
+            .Concat(Indent(TotalLines(history, report, shop))).Select(ToPlainText);
 
     /// <summary>Replaces control characters, so that cell values cannot break lines or control the terminal.</summary>
     public static string ToPlainText(string text) =>
@@ -73,61 +74,30 @@ public static class HistoryDisplay
             : $" {(amount > 0 ? '+' : '−')} {name} {Money(Math.Abs(amount))}";
     }
 
-    private static IEnumerable<string> RawLines(History history, ImportReport report, ShopSettings shop)
+    private static IEnumerable<string> Indent(IEnumerable<string> lines) => lines.Select(line => "  " + line);
+
+    private static IEnumerable<string> TotalLines(History history, ImportReport report, ShopSettings shop) =>
+    [
+        .. PeriodLines(history, report),
+        .. MoneyLines(history, report, shop),
+        .. CatalogueLines(history, report),
+        .. history.Rejected.Reasons.OrderByDescending(one => one.Value).Take(MaxShown)
+            .Select(reason => $"{Count(reason.Value, "line")}: {reason.Key}"),
+        .. report.RejectedProducts.Select(reason => $"{Count(reason.Value, "product")} will be rejected: {reason.Key}"),
+        $"{Count(report.Rejected, "line")} cannot be read"
+            + (report.KeptBack > 0 ? $", {report.KeptBack} of the same orders are kept back" : ""),
+    ];
+
+    private static IEnumerable<string> CatalogueLines(History history, ImportReport report)
     {
-        foreach (var table in history.Tables)
-        {
-            yield return TableLine(table);
-            foreach (var note in table.Notes)
-            {
-                yield return "  " + note;
-            }
-        }
-
-        var figures = history.Figures;
-        if (figures.First is { } first && figures.Last is { } last)
-        {
-            yield return "  " + PeriodLine(history, report, first, last);
-        }
-        else if (report.Customers > 0)
-        {
-            yield return "  " + Count(report.Customers, "customer");
-        }
-
-        foreach (var line in MoneyLines(history, report, shop))
-        {
-            yield return "  " + line;
-        }
-
         if (history.Catalogue.InFiles is { Products: > 0 } stated)
         {
-            yield return "  " + Joined(
+            yield return Joined(
                 Count(stated.Products, "product"),
                 stated.Variants > stated.Products ? $"{stated.Variants} variants" : null,
                 history.Catalogue.Inactive is > 0 and var inactive ? $"{inactive} not for sale" : null);
         }
 
-        foreach (var line in MatchLines(history, report))
-        {
-            yield return "  " + line;
-        }
-
-        foreach (var (reason, count) in history.Rejected.Reasons.OrderByDescending(one => one.Value).Take(MaxShown))
-        {
-            yield return $"  {Count(count, "line")}: {reason}";
-        }
-
-        foreach (var (reason, count) in report.RejectedProducts)
-        {
-            yield return $"  {Count(count, "product")} will be rejected: {reason}";
-        }
-
-        yield return $"  {Count(report.Rejected, "line")} cannot be read"
-            + (report.KeptBack > 0 ? $", {report.KeptBack} of the same orders are kept back" : "");
-    }
-
-    private static IEnumerable<string> MatchLines(History history, ImportReport report)
-    {
         if (report.CatalogueMatch is { } match)
         {
             yield return Joined(
@@ -148,21 +118,25 @@ public static class HistoryDisplay
         }
     }
 
-    private static string PeriodLine(History history, ImportReport report, DateTimeOffset first, DateTimeOffset last)
+    private static string[] PeriodLines(History history, ImportReport report)
     {
-        var figures = history.Figures;
+        if (history.Figures is not { First: { } first, Last: { } last } figures)
+        {
+            return report.Customers > 0 ? [Count(report.Customers, "customer")] : [];
+        }
+
         var zone = history.Tables[0].Zone;
         (first, last) = (TimeZoneInfo.ConvertTime(first, zone), TimeZoneInfo.ConvertTime(last, zone));
         var days = first.Date == last.Date ? Day(first, withYear: true)
             : $"{Day(first, first.Year != last.Year)} – {Day(last, withYear: true)}";
         var shift = report.ShiftDays == 0 ? ""
             : string.Create(_english, $", all dates move by {report.ShiftDays:+0;-0} days");
-        return Joined(
+        return [Joined(
             figures.Orders > 0 ? Count(figures.Orders, "order") : null,
             Counts(figures.Events),
             days + shift,
             report.Customers > 0 ? Count(report.Customers, "customer") : null,
-            history.People.AreHashed ? "known by e-mail or phone, of which a hash is kept" : null);
+            history.People.AreHashed ? "known by e-mail or phone, of which a hash is kept" : null)];
     }
 
     private static IEnumerable<string> MoneyLines(History history, ImportReport report, ShopSettings shop)

@@ -20,15 +20,7 @@ public sealed class JsonCells
     public static IReadOnlyList<Dictionary<string, string>> Flatten(JsonElement item)
     {
         var cells = new JsonCells();
-        if (item.ValueKind == JsonValueKind.Array)
-        {
-            cells.AddAll(cells._shared, 0, "", item, 0);
-        }
-        else
-        {
-            cells.Add(cells._shared, 0, "", item, 0);
-        }
-
+        cells.Add(cells._shared, 0, "", item, 0);
         if ((long)cells._rows.Count * cells._shared.Count > MaxCells)
         {
             throw new SetupException($"A record with {cells._shared.Count:N0} fields and a list of "

@@ -59,20 +59,20 @@ public abstract class TableReader : IDisposable
     public abstract ReadOnlySpan<char> this[int column] { get; }
 
     /// <summary>Whether all fields are empty.</summary>
-    public bool IsBlank
-    {
-        get
-        {
-            for (var column = 0; column < Count; column++)
-            {
-                if (!this[column].IsEmpty)
-                {
-                    return false;
-                }
-            }
+    public bool IsBlank => FindFilled(0) < 0;
 
-            return true;
+    /// <summary>Returns the first column from a start on that has a value; -1 if there is none.</summary>
+    public int FindFilled(int start)
+    {
+        for (var column = start; column < Count; column++)
+        {
+            if (!this[column].IsEmpty)
+            {
+                return column;
+            }
         }
+
+        return -1;
     }
 
     /// <summary>Advances to the next row.</summary>

@@ -8,7 +8,7 @@ namespace Ecom.Import.Vendors;
 /// The columns of a vendor's JSON object that take more than a path, such as an amount in minor units. A mapping names
 /// them with a prefix, as in "@stripe.amount".
 /// </summary>
-internal sealed class ComputedColumns
+internal sealed class ComputedColumns(string prefix, JsonElement item)
 {
     private static readonly Dictionary<string, Action<JsonElement, ComputedColumns>> _byPrefix = new()
     {
@@ -19,10 +19,7 @@ internal sealed class ComputedColumns
         ["@stripe."] = StripeColumns.Add,
     };
 
-    private readonly string _prefix;
-    private readonly IReadOnlyList<Dictionary<string, string>> _rows;
-
-    private ComputedColumns(string prefix, JsonElement item) => (_prefix, _rows) = (prefix, JsonCells.Flatten(item));
+    private readonly IReadOnlyList<Dictionary<string, string>> _rows = JsonCells.Flatten(item);
 
     /// <summary>The number of rows to keep, such as one per order line. Other arrays of the object add none.</summary>
     public int RowCount { get; set; } = 1;
@@ -52,7 +49,7 @@ internal sealed class ComputedColumns
         };
         foreach (var cells in row is { } index ? _rows.Skip(index).Take(1) : _rows)
         {
-            cells[_prefix + column] = text;
+            cells[prefix + column] = text;
         }
     }
 }
