@@ -22,6 +22,10 @@ internal sealed class MappedField(string target, int[][] choices, Mapping mappin
 
     public bool IsOptional { get; } = OptionalFields.All.Contains(target);
 
+    /// <summary>Whether a row is imported without this field if its letters are damaged.</summary>
+    public bool IsDispensable =>
+        IsOptional || Target is "description" or "buyerName" or "firstName" or "street" or "postcode";
+
     public FieldWords Words { get; } = new(mapping, target);
 
     /// <summary>The default for rows without a value; null if there is none.</summary>

@@ -6,10 +6,10 @@ using Ecom.Import.Reading;
 
 namespace Ecom.Import.Orders;
 
-/// <summary>Deduplicates and validates the rows of an order and creates its events.</summary>
+/// <summary>Validates the rows of an order and creates its events.</summary>
 public sealed class OrderIntake(
     People people, Catalogue catalogue, HistoryTotals figures, EventJson json, DateTimeOffset latest,
-        Action<PreparedEvent> add)
+    Action<PreparedEvent> add)
 {
     private readonly OrderReader _reader = new(people, catalogue);
     private readonly OrderEvents _events = new(json);
@@ -57,7 +57,7 @@ public sealed class OrderIntake(
 
     private void AddOrder(IReadOnlyList<Record> group, Record[] returns, RowErrors errors)
     {
-        if (AreFromSeveralStores(group))
+        if (RepeatedNumbers.AreFromSeveralStores(group))
         {
             figures.Lines += group.Count(OrderReader.IsLine);
             errors.Add(group[0], $"number {group[0].Key} stands for another order in each file: import the files of "
@@ -65,7 +65,7 @@ public sealed class OrderIntake(
             return;
         }
 
-        var rows = WithoutRepeated(OrderVersions.SelectNewest(group));
+        var rows = RepeatedNumbers.RemoveCopies(OrderVersions.SelectNewest(group), figures);
         figures.Lines += rows.Count(row => !row.IsRejected && OrderReader.IsLine(row));
         if (rows.Count < group.Count)
         {
@@ -76,7 +76,7 @@ public sealed class OrderIntake(
         {
             errors.Add(rejected, "the row cannot be read");
         }
-        else if (IsReusedNumber(rows))
+        else if (RepeatedNumbers.IsReused(rows))
         {
             errors.Add(rows[0], $"number {group[0].Key} stands for orders of several customers: name an order by two "
                 + "columns, as in \"order\": \"Date + Receipt No\" of a mapping, or in the answer column.order");
@@ -168,92 +168,5 @@ public sealed class OrderIntake(
         {
             add(payment);
         }
-    }
-
-    // Tills restart their receipt numbers every day or year, and each store has its own.
-    private static bool IsReusedNumber(IReadOnlyList<Record> rows)
-    {
-        var buyers = rows
-            .Select(row => (Who: row[Targets.Email] ?? row[Targets.Customer], When: row.Raw(Targets.Time)))
-            .Where(buyer => buyer is { Who: not null, When: not null } && !CellValues.IsAnonymous(buyer.Who))
-            .DistinctBy(buyer => buyer.Who, StringComparer.OrdinalIgnoreCase);
-        var accounts = rows.Select(row => row[Targets.Customer]).OfType<string>()
-            .Where(id => !CellValues.IsAnonymous(id)).Distinct(StringComparer.OrdinalIgnoreCase);
-        return rows[0].Table == rows[^1].Table && (buyers.DistinctBy(buyer => buyer.When).Skip(1).Any()
-            || (rows[0].Table.Mapping.IsCommon && accounts.Skip(1).Any()));
-    }
-
-    // Overlapping exports of one shop agree on the buyer or on the time. A later file may also add a return.
-    private static bool AreFromSeveralStores(IReadOnlyList<Record> rows)
-    {
-        if (rows[0].Table == rows[^1].Table)
-        {
-            return false;
-        }
-
-        var errors = new RowErrors();
-        var sales = rows
-            .Where(row => row is { IsRejected: false, Table.Mapping.Holds: RecordKind.Orders }
-                && row[Targets.Type] != OrderState.Refund && row[Targets.Event] != OrderState.Refund
-                && row.Number(Targets.Quantity, errors) is not < 0 && row.Number("total", errors) is not < 0)
-            .Select(row => (
-                row.Table, Who: row[Targets.Email] ?? row[Targets.Customer], When: row.Time(Targets.Time, errors)))
-            .Where(sale => sale.When is not null).DistinctBy(sale => sale.Table);
-        return sales.GroupBy(sale => sale.Table.Mapping.Name).Any(same => same.First() is var first && same.Any(other =>
-            first.Who is null || other.Who is null || CellValues.IsAnonymous(first.Who)
-                ? (first.When - other.When)?.Duration().TotalDays >= 1
-                : first.When != other.When && !first.Who.Equals(other.Who, StringComparison.OrdinalIgnoreCase)));
-    }
-
-    // If an order appears in overlapping exports, the last one wins. A split export may end in the middle of an order;
-    // in that case no product appears in both parts.
-    private IReadOnlyList<Record> WithoutRepeated(IReadOnlyList<Record> group)
-    {
-        var rows = group;
-        var last = group[^1].Table;
-        foreach (var same in group[0].Table == last ? [] : group.GroupBy(row => row.Table.Mapping.Name))
-        {
-            var newest = same.Last().Table;
-            var products = same.Where(row => row.Table == newest).Select(row => row[Targets.Product]).ToHashSet();
-            var older = same.Where(row => row.Table != newest).ToArray();
-            if (older.Any(row => products.Contains(row[Targets.Product])))
-            {
-                rows = [.. rows.Except(older)];
-                if (older.Except(same.Except(older), Record.SameContent).FirstOrDefault() is { } changed)
-                {
-                    figures.ReplacedTables.Add((changed.Table.Table.Name, newest.Table.Name));
-                }
-            }
-        }
-
-        if (last.Mapping.Holds == RecordKind.Events && !last.DerivesOrders)
-        {
-            rows = WithoutReloads(rows);
-        }
-
-        if (last.RepeatedRows == RepeatedRows.Drop && rows.Count > 1)
-        {
-            rows = [.. rows.Distinct(Record.SameContent)];
-        }
-
-        return rows;
-    }
-
-    // Reloading the confirmation page reports the same purchase again.
-    private static IReadOnlyList<Record> WithoutReloads(IReadOnlyList<Record> rows)
-    {
-        var kept = new List<Record>();
-        var products = new HashSet<(string? Event, string? Product)>();
-        foreach (var source in rows.GroupBy(row => (row.Table, row.Line)))
-        {
-            var named = source.Select(row => (row[Targets.Event], row[Targets.Product])).ToArray();
-            if (!named.Any(products.Contains))
-            {
-                kept.AddRange(source);
-                products.UnionWith(named);
-            }
-        }
-
-        return kept;
     }
 }

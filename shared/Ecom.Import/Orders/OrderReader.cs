@@ -30,25 +30,9 @@ public sealed class OrderReader(People people, Catalogue catalogue)
                 Targets.Discount);
         }
 
-        if (order.HasPrices || order.Goods + (order.Discount ?? 0) == 0 || order.Sold.Any(line => line.Amount != 0))
-        {
-            return order;
-        }
-
-        // Without line prices, the units share the order's amount, which would otherwise not count as sales.
-        var hasWeights = order.Sold.All(line => line.ListPrice > 0);
-        decimal Weigh(ShopLine line) => line.Quantity * (hasWeights ? line.ListPrice!.Value : 1);
-        var (goods, weight) = (order.Goods + (order.Discount ?? 0), order.Sold.Sum(Weigh));
-        var lines = order.Sold.Select(line => line with
-        {
-            Amount = decimal.Round(Weigh(line) / weight * goods, 2), IsShare = order.Sold.Count > 1,
-        }).ToArray();
-        if (lines is [.., var last])
-        {
-            lines[^1] = last with { Amount = Math.Max(0, last.Amount + goods - lines.Sum(line => line.Amount)) };
-        }
-
-        return order with { Sold = lines };
+        var goods = order.Goods + (order.Discount ?? 0);
+        var lacksPrices = !order.HasPrices && order.Sold.Count > 0 && order.Sold.All(line => line.Amount == 0);
+        return lacksPrices && goods != 0 ? order with { Sold = Share(goods, order.Sold) } : order;
     }
 
     /// <summary>Creates the empty order of returns whose sale is not in the import.</summary>
@@ -70,8 +54,7 @@ public sealed class OrderReader(People people, Catalogue catalogue)
         var lines = hasLines ? _lines.Read(rows, state, errors) : CreditNote(rows, errors);
         var refunds = rows.Where(row => row[Targets.Event] == OrderState.Refund).ToArray();
         var paid = rows.Number("total", errors) - (rows.Amount("shipping", errors) ?? 0);
-        bool IsSold(ShopLine line) => line.Quantity > 0 && !refunds.Contains(line.Row);
-        var sold = lines.Where(IsSold).ToArray();
+        var sold = Array.FindAll(lines, line => line.Quantity > 0 && !refunds.Contains(line.Row));
         var (returned, refunded) = ReadReturns(rows, lines, sold, refunds, state, errors);
         var charges = first.Table.Has("lineRefund") && refunds is not []
             ? Math.Max(0, -refunds.Sum(row => row.Number("lineRefund", errors) ?? 0)) : (decimal?)null;
@@ -81,6 +64,11 @@ public sealed class OrderReader(People people, Catalogue catalogue)
         var listedRefunds =
             Array.ConvertAll(ShopRefund.Read(rows, errors), refund => refund.WithProducts(catalogue.IdsByVariant));
         var entries = ShopEntry.Read(rows, catalogue.IdsByVariant, errors);
+        var refundsAll = refunds.Length > 0 && returned.Length == 0 && charges is null
+            && (refunded is null || sold.Length == 0);
+
+        // A line with a negative price is a voucher.
+        var vouchers = -sold.Sum(line => Math.Min(0, line.Amount));
         return new ShopOrder
         {
             Id = first.Key,
@@ -98,25 +86,37 @@ public sealed class OrderReader(People people, Catalogue catalogue)
             Refunds = listedRefunds,
             Entries = entries,
             RefundedCharges = charges,
-            IsRefunded = state.Status == OrderState.Refund
-                || (refunds.Length > 0 && returned.Length == 0 && charges is null
-                && (refunded is null || sold.Length == 0)),
+            IsRefunded = state.Status == OrderState.Refund || refundsAll,
             RefundedAt = rows.Time("refundTime", errors),
             Currency = rows.Currency(),
             Country = rows.First(Targets.Country),
             Coupon = rows.First("coupon"),
             Total = ReadWhole(rows, "total", errors),
             Subtotal = ReadWhole(rows, "subtotal", errors),
-            // A line with a negative price is a voucher.
-            Discount = sold.Any(line => line.Amount < 0)
-                ? (discount ?? 0) - sold.Sum(line => Math.Min(0, line.Amount))
-                : discount,
-            Shipping = rows.Amount("shipping", errors) ?? Sum(rows, state, "lineShipping",
-            errors) - Math.Abs(Sum(rows, state, "lineShippingDiscount", errors) ?? 0),
-            Tax = rows.Amount("tax", errors)
-            ?? Sum(rows, state, "lineTax", errors) + (Sum(rows, state, "lineShippingTax", errors) ?? 0),
+            Discount = vouchers > 0 ? (discount ?? 0) + vouchers : discount,
+            Shipping = rows.Amount("shipping", errors)
+                ?? (SumLines("lineShipping") - Math.Abs(SumLines("lineShippingDiscount") ?? 0)),
+            Tax = rows.Amount("tax", errors) ?? (SumLines("lineTax") + (SumLines("lineShippingTax") ?? 0)),
             TaxesIncluded = rows.With("taxesIncluded")?.Flag("taxesIncluded") == true,
         };
+
+        decimal? SumLines(string target) =>
+            rows.With(target) is null ? null : rows.Sum(row => state.IsVoid(row) ? 0 : row.Number(target, errors) ?? 0);
+    }
+
+    // Without line prices, the units share the order's amount, which would otherwise not count as sales.
+    private static ShopLine[] Share(decimal goods, IReadOnlyList<ShopLine> sold)
+    {
+        var hasWeights = sold.All(line => line.ListPrice > 0);
+        var weight = sold.Sum(Weigh);
+        var lines = sold.Select(line => line with
+        {
+            Amount = decimal.Round(Weigh(line) / weight * goods, 2), IsShare = sold.Count > 1,
+        }).ToArray();
+        lines[^1] = lines[^1] with { Amount = Math.Max(0, lines[^1].Amount + goods - lines.Sum(line => line.Amount)) };
+        return lines;
+
+        decimal Weigh(ShopLine line) => line.Quantity * (hasWeights ? line.ListPrice!.Value : 1);
     }
 
     // Returns the returned lines and the refunded amount.
@@ -147,27 +147,22 @@ public sealed class OrderReader(People people, Catalogue catalogue)
     private static decimal? ReadWhole(IReadOnlyList<Record> rows, string target, RowErrors errors)
     {
         var amount = rows.Number(target, errors);
-        if (amount > 0 && rows[0].Table.Mapping.IsCommon && rows.FirstOrDefault(
-            row => row.Table == rows[0].Table && row.Number(target, errors) is > 0 and var own && own != amount)
-                is { } other)
+        if (amount > 0 && rows[0].Table.Mapping.IsCommon && rows.FirstOrDefault(Differs) is { } other)
         {
             errors.Add(other, $"the {target} differs between the rows of the order", target);
         }
 
         return amount;
+
+        bool Differs(Record row) =>
+            row.Table == rows[0].Table && row.Number(target, errors) is > 0 and var own && own != amount;
     }
 
     // A credit note without lines provides only the amount.
     private static ShopLine[] CreditNote(IReadOnlyList<Record> rows, RowErrors errors) =>
-        rows.Number("total", errors) is not { } total || (total >= 0 && rows.First(Targets.Type) != OrderState.Refund)
-            ? []
-            :
-            [
-                new ShopLine
-                {
-                    Row = rows[0], Product = OrderEvents.UnnamedGoods, Quantity = -1, Amount = Math.Abs(total),
-                },
-            ];
+        rows.Number("total", errors) is { } total && (total < 0 || rows.First(Targets.Type) == OrderState.Refund)
+            ? [new() { Row = rows[0], Product = OrderEvents.UnnamedGoods, Quantity = -1, Amount = Math.Abs(total) }]
+            : [];
 
     // A column may give the returned quantity of a line.
     private static ShopLine? ReadReturnedPart(ShopLine line, RowErrors errors) =>
@@ -187,7 +182,4 @@ public sealed class OrderReader(People people, Catalogue catalogue)
 
         return earliest ?? default;
     }
-
-    private static decimal? Sum(IReadOnlyList<Record> rows, OrderState state, string target, RowErrors errors) =>
-        rows.With(target) is null ? null : rows.Sum(row => state.IsVoid(row) ? 0 : row.Number(target, errors) ?? 0);
 }

@@ -178,8 +178,8 @@ public sealed class Catalogue
         }
 
         // A product that had one of these SKUs would count the stock of a variant again.
-        foreach (var code in SharedIds.Where(code => _items.GetValueOrDefault(code)?.Stated is null
-            && FindStored?.Invoke(code) == code))
+        var unlisted = SharedIds.Where(code => _items.GetValueOrDefault(code)?.Stated is null);
+        foreach (var code in unlisted.Where(code => FindStored?.Invoke(code) == code))
         {
             yield return JsonSerializer.SerializeToUtf8Bytes(
                 new { product_id = code, active = false, stock = 0, merge = true, backfill = true });
@@ -223,7 +223,8 @@ public sealed class Catalogue
     {
         var code = origin.Code;
         var holder = _items.GetValueOrDefault(code);
-        if (holder?.Origins.Any(origin.IsOtherThan) != true && !(holder is null && SharedIds.Contains(code)))
+        var isShared = holder?.Origins.Any(origin.IsOtherThan) ?? SharedIds.Contains(code);
+        if (!isShared)
         {
             return code;
         }
@@ -237,15 +238,18 @@ public sealed class Catalogue
             _items[held] = holder;
         }
 
-        return SetId(origin, stated, isApart: !isForSale || holder?.Stated!.GetValueOrDefault("active") is not false);
+        var isAloneForSale = isForSale && holder?.Stated!.GetValueOrDefault("active") is false;
+        return SetId(origin, stated, isApart: !isAloneForSale);
     }
 
     private string SetId(ProductOrigin origin, Dictionary<string, object?> stated, bool isApart)
     {
         var alias = ProductOrigin.GetAlias(origin.Code, origin.Name ?? "");
-        var id = !isApart ? origin.Code : origin.GetOwnId() is var own && !_items.ContainsKey(own) ? own
-            : $"{alias}-{origin.Row.Line}";
-        (stated["product_id"], stated["aliases"], _idsByAlias[alias]) = (id, (string[])[alias], id);
+        var own = origin.GetOwnId();
+        var id = !isApart ? origin.Code : _items.ContainsKey(own) ? $"{alias}-{origin.Row.Line}" : own;
+        stated["product_id"] = id;
+        stated["aliases"] = new[] { alias };
+        _idsByAlias[alias] = id;
         _idsByName.Remove((origin.Code, origin.Name ?? ""));
         if (origin.Row[Targets.VariantId] is { } variant)
         {

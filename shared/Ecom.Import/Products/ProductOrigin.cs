@@ -14,7 +14,7 @@ internal sealed record ProductOrigin(Record Row, string Code, string? Name)
     /// <summary>Returns whether a row of the same file lists another product, rather than another location.</summary>
     public bool IsOtherThan(ProductOrigin other) => Row.Table == other.Row.Table
         && (Row.Key != other.Row.Key || GetVariant() != other.GetVariant()
-        || (Name ?? other.Name) != (other.Name ?? Name));
+            || (Name ?? other.Name) != (other.Name ?? Name));
 
     /// <summary>Returns the SKU followed by what tells this product from the others that have it.</summary>
     public string GetOwnId() => ShopLine.ToProductId($"{Code}-{Row[Targets.VariantId] ?? GetVariant() ?? Name}");

@@ -8,8 +8,7 @@ namespace Ecom.Import.Tables;
 /// <param name="Pattern">The exact pattern; null for any that is usual in the culture.</param>
 public sealed record DateFormat(string Name, CultureInfo Culture, string? Pattern = null)
 {
-    private const DateTimeStyles Style =
-        DateTimeStyles.AssumeUniversal | DateTimeStyles.AllowWhiteSpaces;
+    private const DateTimeStyles Style = DateTimeStyles.AssumeUniversal | DateTimeStyles.AllowWhiteSpaces;
 
     private const int FirstSerialDay = 20_000;
     private const int LastSerialDay = 80_000;
@@ -34,9 +33,7 @@ public sealed record DateFormat(string Name, CultureInfo Culture, string? Patter
         "month-first" or "monthFirst" => MonthFirst,
         _ when name.Contains('M') && name.Contains("yy") => new(name, CultureInfo.InvariantCulture, name),
         "de" => new(name, CreateGerman()),
-        _ => new(name, Array.Find(CultureInfo.GetCultures(CultureTypes.NeutralCultures), one => one.Name == name)
-            ?? throw new SetupException(
-                $"Dates are day-first, month-first, a language such as de, or a pattern such as d.M.yy, not {name}.")),
+        _ => new(name, FindLanguage(name)),
     };
 
     /// <summary>Returns whether a text is a date that begins with the year, the day or the month.</summary>
@@ -65,13 +62,22 @@ public sealed record DateFormat(string Name, CultureInfo Culture, string? Patter
             return TryReadWritten(offset == name ? text : string.Concat(text[..^name.Length], offset), out time);
         }
 
-        var named = ZoneNames.Find(name, zone);
-        var isValid = TryReadWritten(text[..^name.Length], out time) && named is not null
-            && time.Year is > 1 and < 9999;
-        time = !isValid ? default : Pattern?.Contains('z') == true ? time
-            : new(time.DateTime, named!.GetUtcOffset(time.DateTime));
-        return isValid;
+        if (!TryReadWritten(text[..^name.Length], out time) || time.Year is <= 1 or >= 9999
+            || ZoneNames.Find(name, zone) is not { } named)
+        {
+            time = default;
+            return false;
+        }
+
+        var hasOffset = Pattern?.Contains('z') == true;
+        time = hasOffset ? time : new(time.DateTime, named.GetUtcOffset(time.DateTime));
+        return true;
     }
+
+    private static CultureInfo FindLanguage(string name) =>
+        Array.Find(CultureInfo.GetCultures(CultureTypes.NeutralCultures), one => one.Name == name)
+        ?? throw new SetupException(
+            $"Dates are day-first, month-first, a language such as de, or a pattern such as d.M.yy, not {name}.");
 
     // Windows abbreviates March in its own way.
     private static CultureInfo CreateGerman()
@@ -85,7 +91,6 @@ public sealed record DateFormat(string Name, CultureInfo Culture, string? Patter
 
     private bool TryReadWritten(ReadOnlySpan<char> text, out DateTimeOffset time)
     {
-        time = default;
         var day = text.IndexOf(' ') is > 0 and var end ? text[..end] : text;
         if (double.TryParse(day, NumberStyles.AllowDecimalPoint, null, out var serial)
             && serial is >= FirstSerialDay and <= LastSerialDay)
@@ -93,10 +98,13 @@ public sealed record DateFormat(string Name, CultureInfo Culture, string? Patter
             text = $"{DateTime.FromOADate(serial).ToString(day == text ? "s" : "yyyy-MM-dd")}{text[day.Length..]}";
         }
 
-        return Pattern is not null ? DateTimeOffset.TryParseExact(text, Pattern, Culture, Style, out time)
-            : !text.ContainsAnyExceptInRange('0', '9')
-            ? DateTimeOffset.TryParseExact(text, _compact, Culture, Style, out time)
-            : IsWhole(text) && DateTimeOffset.TryParse(text, Culture, Style, out time);
+        time = default;
+        return (Pattern, IsCompact: !text.ContainsAnyExceptInRange('0', '9')) switch
+        {
+            ({ } pattern, _) => DateTimeOffset.TryParseExact(text, pattern, Culture, Style, out time),
+            (_, IsCompact: true) => DateTimeOffset.TryParseExact(text, _compact, Culture, Style, out time),
+            _ => IsWhole(text) && DateTimeOffset.TryParse(text, Culture, Style, out time),
+        };
     }
 
     // The library would take a missing day, month or year from today.
@@ -114,20 +122,22 @@ public sealed record DateFormat(string Name, CultureInfo Culture, string? Patter
     }
 
     // Returns what follows the time of day, such as "+01:00", "PDT" or "Europe/Berlin".
-    private static ReadOnlySpan<char> GetZone(ReadOnlySpan<char> text) =>
-        (text.IndexOf(':') is > 0 and var colon ? text[colon..].TrimStart("0123456789:.,").TrimStart() : []) switch
-        {
-            ['a' or 'A' or 'p' or 'P', 'm' or 'M'] => [],
-            ['a' or 'A' or 'p' or 'P', 'm' or 'M', ' ', .. var rest] => rest,
-            var rest => rest,
-        };
+    private static ReadOnlySpan<char> GetZone(ReadOnlySpan<char> text)
+    {
+        var rest = text.IndexOf(':') is > 0 and var colon ? text[colon..].TrimStart("0123456789:.,").TrimStart() : [];
+        var hasHalfOfDay = rest is ['a' or 'A' or 'p' or 'P', 'm' or 'M', .. [] or [' ', ..]];
+        return hasHalfOfDay ? rest[Math.Min(3, rest.Length)..] : rest;
+    }
 
+    // The size of the number shows its unit.
     private static DateTimeOffset? ReadUnix(decimal count) => count switch
     {
-        >= 1e8m and < 1e10m => TimeSpan.TicksPerSecond,
-        >= 3e11m and < 1e13m => TimeSpan.TicksPerMillisecond,
-        >= 1e14m and < 1e16m => TimeSpan.TicksPerMicrosecond,
-        >= 1e17m and < 1e19m => 0.01m,
-        _ => (decimal?)null,
-    } is { } ticks ? DateTimeOffset.UnixEpoch.AddTicks((long)(count * ticks)) : null;
+        >= 1e8m and < 1e10m => FromTicks(count * TimeSpan.TicksPerSecond),
+        >= 3e11m and < 1e13m => FromTicks(count * TimeSpan.TicksPerMillisecond),
+        >= 1e14m and < 1e16m => FromTicks(count * TimeSpan.TicksPerMicrosecond),
+        >= 1e17m and < 1e19m => FromTicks(count / TimeSpan.NanosecondsPerTick),
+        _ => null,
+    };
+
+    private static DateTimeOffset FromTicks(decimal ticks) => DateTimeOffset.UnixEpoch.AddTicks((long)ticks);
 }
