@@ -1,40 +1,11 @@
 namespace Ecom.Import;
 
-/// <summary>Writes an import's files atomically and reports a full disk with advice.</summary>
+/// <summary>Creates an import's temporary files, and reports a full disk with advice.</summary>
 public static class ImportFiles
 {
     // ENOSPC and EDQUOT.
     private const int NoSpace = 28;
     private const int NoQuota = 122;
-
-    /// <summary>Replaces a file. Only the owner can read it, because it may contain customer data.</summary>
-    /// <param name="path">The file, which is unchanged if writing fails.</param>
-    /// <param name="write">Writes the content, and leaves the stream open.</param>
-    /// <param name="option">The command option that selects another location, if any.</param>
-    public static void Replace(string path, Action<Stream> write, string? option = null) => Write(path, option, () =>
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.Create,
-            Access = FileAccess.Write,
-            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-        };
-        try
-        {
-            using (var file = new FileStream(path + ".new", options))
-            {
-                write(file);
-                file.Flush(flushToDisk: true);
-            }
-
-            File.Move(path + ".new", path, overwrite: true);
-        }
-        finally
-        {
-            File.Delete(path + ".new");
-        }
-    });
 
     /// <summary>Creates a temporary file.</summary>
     // The file holds customer data. Only the owner can read it, and it is unlinked at once, so that a killed import

@@ -3,7 +3,6 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Services;
 using Ecom.Cli.Training;
-using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Commands;
 

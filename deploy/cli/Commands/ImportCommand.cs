@@ -111,8 +111,8 @@ internal static class ImportCommand
 
         var report = ImportReport.Create(string.Join(", ", files.Select(Path.GetFileName)), history, shop.Currency);
         ImportPrompts.Write(HistoryDisplay.Lines(history, report, shop)
-            .Concat(HistoryDisplay.SampleLines(ReadingSample.Create(history, text => text)))
-            .Concat(HistoryDisplay.ProofLines(report)));
+            .Concat(PreviewText.SampleLines(ReadingSample.Create(history, text => text)))
+            .Concat(PreviewText.ProofLines(report)));
         if (reader.OpenQuestions is not [])
         {
             Terminal.Write("These figures are provisional, because questions are open.");
@@ -164,7 +164,7 @@ internal static class ImportCommand
 
     private static void WriteFiles(ParseResult parsed, History history, ImportReport report, string folder)
     {
-        var files = RejectedFile.WriteAll(history, folder, parsed.GetValue(_rejected), report.DryRun);
+        var files = RejectedFiles.WriteAll(history, folder, parsed.GetValue(_rejected), report.DryRun);
         foreach (var written in files)
         {
             Terminal.Write($"  rejected lines, with reasons: {written}");

@@ -34,5 +34,5 @@ internal sealed record ImportState(string Address, TimeSpan Shift, Guid? ImportI
         }
     }
 
-    public void Save(string path) => ImportFiles.Replace(path, file => JsonSerializer.Serialize(file, this));
+    public void Save(string path) => AtomicFile.Replace(path, file => JsonSerializer.Serialize(file, this));
 }

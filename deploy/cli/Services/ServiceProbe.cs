@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
-using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Services;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
-using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Services;
 

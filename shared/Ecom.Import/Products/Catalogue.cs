@@ -29,6 +29,9 @@ public sealed class Catalogue
     /// <summary>The SKUs that one file gives to several products or variants.</summary>
     public SortedSet<string> SharedIds { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>All products by id.</summary>
+    public IReadOnlyDictionary<string, CatalogueItem> Items => _items;
+
     /// <summary>The fields of the products in product files.</summary>
     public IEnumerable<Dictionary<string, object?>> FromFiles =>
         _items.Values.Select(item => item.Stated).OfType<Dictionary<string, object?>>();
@@ -197,24 +200,6 @@ public sealed class Catalogue
                 yield return item.SoldJson(id, categories, changedAt);
             }
         }
-    }
-
-    /// <summary>Returns the products that were sold at a price, ordered by id.</summary>
-    public IReadOnlyList<SoldProduct> ToShop()
-    {
-        var categories = NameCategories.Create(_items.Values.Select(item => item.Name));
-        return
-        [
-            .. _items.Where(item => item.Value is { Sales: > 0, Price: > 0 })
-                .OrderBy(item => item.Key, StringComparer.Ordinal)
-                .Select(item => new SoldProduct(
-                    item.Key,
-                    item.Value.Name ?? item.Key,
-                    item.Value.Brand,
-                    item.Value.Category ?? categories(item.Value.Name),
-                    item.Value.Price,
-                    item.Value.Sales)),
-        ];
     }
 
     // Of the products that share a SKU, one that alone is for sale keeps it. Otherwise none does, because an order

@@ -19,61 +19,6 @@ public static class HistoryDisplay
     public static string ToPlainText(string text) =>
         string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
 
-    /// <summary>Returns a few orders and the best sellers. They may contain control characters.</summary>
-    public static IEnumerable<string> SampleLines(ReadingSample sample)
-    {
-        foreach (var order in sample.Orders)
-        {
-            yield return "  " + Joined(
-            [
-                $"order {order.Id}", Day(order.PlacedAt, withYear: true), .. order.Lines.Select(Line),
-                order.MoreLines > 0 ? $"{order.MoreLines} more" : null, $"total {Money(order.Total)}",
-            ]);
-        }
-
-        if (sample.Products > 0)
-        {
-            yield return $"  {Count(sample.Products, "product")} sold, above all "
-                + Joined([.. sample.BestSellers.Select(Line)]);
-        }
-    }
-
-    /// <summary>Returns the sums and months that an owner can compare with the shop, and the check's result.</summary>
-    public static IEnumerable<string> ProofLines(ImportReport report)
-    {
-        if (report is not { Sums: { } sums, Proof: { } proof })
-        {
-            yield break;
-        }
-
-        yield return $"  goods {Money(sums.Goods)} − discounts {Money(sums.Discounts)}"
-            + $" + shipping {Money(sums.Shipping)} + tax {Money(sums.Tax)}{Part("fees", sums.Fees)}"
-            + $"{Part("unexplained", sums.Unexplained)} = total {Money(sums.Total)}";
-        yield return "  " + Joined(
-            string.Create(_english, $"units: {sums.Units:#,0.##}"),
-            sums.IncludedTax > 0 ? $"the prices include {Money(sums.IncludedTax)} of tax" : null);
-        foreach (var year in report.Months.GroupBy(month => month.Month.Year))
-        {
-            yield return $"  orders in {year.Key}: "
-                + Joined([.. year.Select(month => string.Create(_english, $"{month.Month:MMM} {month.Orders:N0}"))]);
-        }
-
-        yield return "  " + proof.Summary;
-        foreach (var order in proof.Differences)
-        {
-            yield return $"    order {order.Order} in line {order.Line} adds up to {Money(order.Sum)}, "
-                + $"and its total is {Money(order.Total)}";
-        }
-
-        if (sums.DifferingOrders - proof.Differences.Count is > 0 and var more)
-        {
-            yield return $"    and {Count(more, "more order")}";
-        }
-
-        static string Part(string name, decimal amount) => Math.Abs(amount) < 0.005m ? ""
-            : $" {(amount > 0 ? '+' : '−')} {name} {Money(Math.Abs(amount))}";
-    }
-
     private static IEnumerable<string> Indent(IEnumerable<string> lines) => lines.Select(line => "  " + line);
 
     private static IEnumerable<string> TotalLines(History history, ImportReport report, ShopSettings shop) =>
@@ -210,21 +155,18 @@ public static class HistoryDisplay
         history.Figures.Currencies.Any(one => one.Key.Length == 0)
             ? $"{shop.Currency} is the shop's currency, the file states none" : "";
 
-    private static string Line(SampleLine line) => string.Create(_english, $"{line.Quantity:#,0.####} × {line.Product}")
-        + (line.Price is { } price ? $" at {Money(price)}" : "");
-
     private static string Counts(IReadOnlyDictionary<string, int> counts) => string.Join(", ", counts
         .OrderByDescending(one => one.Value).Take(MaxShown * 2)
         .Select(one => string.Create(_english, $"{one.Value:N0} {one.Key}")));
 
-    private static string Count(int count, string name) =>
+    public static string Count(int count, string name) =>
         string.Create(_english, $"{count:N0} {name}{(count == 1 ? "" : "s")}");
 
-    private static string Money(decimal amount) => amount.ToString("#,0.00##", _english);
+    public static string Money(decimal amount) => amount.ToString("#,0.00##", _english);
 
-    private static string Day(DateTimeOffset at, bool withYear) =>
+    public static string Day(DateTimeOffset at, bool withYear) =>
         at.ToString(withYear ? "d MMMM yyyy" : "d MMMM", _english);
 
-    private static string Joined(params string?[] parts) =>
+    public static string Joined(params string?[] parts) =>
         string.Join(" · ", parts.Where(part => !string.IsNullOrEmpty(part)));
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
+using Ecom.Cli.Import;
 using Ecom.Cli.Services;
 using Ecom.Cli.Verify;
 using Ecom.Hosting.Keys;

@@ -1,8 +1,8 @@
 using System.Text.Json;
+using Ecom.Cli.Import;
 using Ecom.Cli.Simulator.Fashion;
 using Ecom.Contracts;
 using Ecom.Hosting.Keys;
-using Ecom.Import.Sending;
 using Ecom.Ingestion;
 using Ecom.Messaging;
 using Ecom.Testing;

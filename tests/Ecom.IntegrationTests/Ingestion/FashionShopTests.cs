@@ -1,6 +1,5 @@
 using Ecom.Cli.Import;
 using Ecom.Cli.Simulator.Fashion;
-using Ecom.Import.Sending;
 using Ecom.Testing;
 using Xunit;
 

@@ -1,3 +1,4 @@
+using Ecom.Cli.Import;
 using Ecom.Import.Reading;
 using Ecom.Import.Sending;
 using Ecom.Import.Tables;

@@ -6,7 +6,6 @@ using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Simulator;
 using Ecom.Cli.Training;
-using Ecom.Import.Sending;
 using Ecom.Testing;
 using Npgsql;
 using Xunit;

@@ -4,7 +4,6 @@ using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Infrastructure;
-using Ecom.Import.Sending;
 
 namespace Ecom.Lab.Bench;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Ecom.Cli.Import;
 using Ecom.Cli.Simulator;
-using Ecom.Import.Sending;
 
 namespace Ecom.Lab.Bench;
 

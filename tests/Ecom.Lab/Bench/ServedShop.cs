@@ -3,7 +3,6 @@ using Ecom.Cli.Demo;
 using Ecom.Cli.Import;
 using Ecom.Cli.Simulator;
 using Ecom.Cli.Training;
-using Ecom.Import.Sending;
 
 namespace Ecom.Lab.Bench;
 

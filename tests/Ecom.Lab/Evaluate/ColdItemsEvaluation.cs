@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Ecom.Algorithms.Recommendation;
-using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 

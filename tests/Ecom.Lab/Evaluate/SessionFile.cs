@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Recommendation;
-using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate;
 

@@ -1,3 +1,4 @@
+using Ecom.Cli.Import;
 using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
@@ -70,7 +71,7 @@ public sealed class EditedFileTests : IDisposable
         var history = _files.Read($"{Orders}1,90001,\"Big\nred\u001bmug\",1,2026-03-05,5,K1,Spain\n");
 
         Assert.Contains(
-            HistoryDisplay.SampleLines(ReadingSample.Create(history, text => text)).Select(HistoryDisplay.ToPlainText),
+            PreviewText.SampleLines(ReadingSample.Create(history, text => text)).Select(HistoryDisplay.ToPlainText),
             line => line.Contains("Big red mug", StringComparison.Ordinal));
     }
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using Ecom.Cli.Training;
 using Ecom.Forecasting;
-using Ecom.Import.Sending;
 using Ecom.Recommendation;
 using Ecom.Training;
 using Ecom.Training.Trainers;

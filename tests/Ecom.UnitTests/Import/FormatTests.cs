@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Ecom.Cli.Import;
 using Ecom.Import.Tables;
 
 namespace Ecom.UnitTests.Import;

@@ -44,7 +44,7 @@ public sealed class FullDiskTests : IDisposable
         File.CreateSymbolicLink(path + ".new", Full);
 
         var failure = Assert.Throws<SetupException>(
-            () => RejectedFile.Write(path, history.Tables[0], new Dictionary<int, string> { [2] = "no_rate" }));
+            () => RejectedFiles.Write(path, history.Tables[0], new Dictionary<int, string> { [2] = "no_rate" }));
 
         Assert.Contains(
             "Free some space or name another place with --rejected", failure.Message, StringComparison.Ordinal);
@@ -57,7 +57,7 @@ public sealed class FullDiskTests : IDisposable
     {
         var path = Path.Combine(_files.Write("a-file", ""), "state.json");
 
-        var failure = Assert.Throws<SetupException>(() => ImportFiles.Replace(path, _ => { }));
+        var failure = Assert.Throws<SetupException>(() => AtomicFile.Replace(path, _ => { }));
 
         Assert.StartsWith($"{path} cannot be written (", failure.Message, StringComparison.Ordinal);
     }

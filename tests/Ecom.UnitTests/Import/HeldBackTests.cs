@@ -1,3 +1,4 @@
+using Ecom.Cli.Import;
 using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;
@@ -55,9 +56,9 @@ public sealed class HeldBackTests : IDisposable
         var clean = _files.Write("later/orders.csv", Header + Good);
         var folder = Path.Combine(_files.Folder, "rejected");
 
-        var written = Assert.Single(RejectedFile.WriteAll(_files.Read([faulty, clean]), folder, output: null));
+        var written = Assert.Single(RejectedFiles.WriteAll(_files.Read([faulty, clean]), folder, output: null));
         Assert.True(File.Exists(written));
-        RejectedFile.WriteAll(_files.Read([clean]), folder, output: null, isDryRun: true);
+        RejectedFiles.WriteAll(_files.Read([clean]), folder, output: null, isDryRun: true);
         Assert.True(File.Exists(written));
     }
 

@@ -1,6 +1,6 @@
 using System.IO.Compression;
 using System.Text;
-using Ecom.Import.Reading;
+using Ecom.Cli.Import;
 
 namespace Ecom.UnitTests.Import;
 
@@ -67,7 +67,7 @@ public sealed class MalformedFileTests : IDisposable
         Assert.False(report.IsGood);
 
         var path = Path.Combine(_files.Folder, "rejected.csv");
-        RejectedFile.Write(path, history.Tables[0], history.Rejected.GetReasons(history.Tables[0]));
+        RejectedFiles.Write(path, history.Tables[0], history.Rejected.GetReasons(history.Tables[0]));
         var rows = File.ReadAllLines(path);
         Assert.Equal(3, rows.Length);
         Assert.Equal(

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Cli.Import;
 using Ecom.Import.Customers;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;

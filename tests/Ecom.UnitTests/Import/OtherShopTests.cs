@@ -1,3 +1,4 @@
+using Ecom.Cli.Import;
 
 namespace Ecom.UnitTests.Import;
 

@@ -1,3 +1,4 @@
+using Ecom.Cli.Import;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 
@@ -120,7 +121,7 @@ public sealed partial class ProposalTests
         var file = Write(header + string.Concat(Enumerable.Range(23, 10).Select(n => $"{n},2026-03-{n},{rest}\n")));
         var (reader, _) = _files.Preview(file);
         var saved = MappingFile.Parse(MappingFile.ToJson(reader.Mappings), "saved");
-        var rejected = Assert.Single(RejectedFile.WriteAll(_files.Read(file, own: saved), _files.Folder, null));
+        var rejected = Assert.Single(RejectedFiles.WriteAll(_files.Read(file, own: saved), _files.Folder, null));
 
         File.WriteAllText(rejected, File.ReadAllText(rejected).Replace("03-32", "04-01", StringComparison.Ordinal));
         var history = _files.Read([rejected], own: saved);

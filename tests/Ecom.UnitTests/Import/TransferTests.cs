@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Ecom.Cli.Import;
 using Ecom.Import.Sending;
 using Microsoft.Extensions.Time.Testing;
 

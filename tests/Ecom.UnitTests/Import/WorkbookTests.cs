@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using Ecom.Cli.Import;
 using Ecom.Import.Reading;
 using Ecom.Import.Tables;
 
@@ -36,12 +37,12 @@ public sealed class WorkbookTests : IDisposable
             ("A", [Header, string.Format(null, Order, "two")]), ("B", [Header, string.Format(null, Order, "many")]));
         var folder = Path.Combine(_files.Folder, "rejected");
 
-        var written = RejectedFile.WriteAll(_files.Read([path]), folder, output: null);
+        var written = RejectedFiles.WriteAll(_files.Read([path]), folder, output: null);
 
         var stem = Path.GetFileNameWithoutExtension(path);
         Assert.Equal([$"{stem}-A.rejected.csv", $"{stem}-B.rejected.csv"], written.Select(Path.GetFileName));
         File.Copy(Write(("A", [Header, string.Format(null, Order, "2")])), path, overwrite: true);
-        Assert.Empty(RejectedFile.WriteAll(_files.Read([path]), folder, output: null));
+        Assert.Empty(RejectedFiles.WriteAll(_files.Read([path]), folder, output: null));
         Assert.Equal([$"{stem}-B.rejected.csv"], Directory.GetFiles(folder).Select(Path.GetFileName));
     }
 

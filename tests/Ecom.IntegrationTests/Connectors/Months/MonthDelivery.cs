@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Dapper;
+using Ecom.Cli.Import;
 using Ecom.Cli.Services;
 using Ecom.Import.Sending;
 using Ecom.IntegrationTests.ConsoleTasks;

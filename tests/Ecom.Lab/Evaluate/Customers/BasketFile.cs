@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Ecom.Import.Tables;
 
 namespace Ecom.Lab.Evaluate.Customers;
 

@@ -1,9 +1,10 @@
 using Ecom.Import.Events;
+using Ecom.Import.Sending;
 
-namespace Ecom.Import.Sending;
+namespace Ecom.Cli.Import;
 
 /// <summary>Imports local files through <c>/v1/imports</c>.</summary>
-public sealed class ImportClient(IngestionGateway gateway)
+internal sealed class ImportClient(IngestionGateway gateway)
 {
     private const int ChunkBytes = 4 * 1024 * 1024;
     private const int PageSize = 10_000;

@@ -2,13 +2,15 @@ using System.Buffers;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
+using Ecom.Cli.Services;
+using Ecom.Import.Sending;
 using Polly;
 
-namespace Ecom.Import.Sending;
+namespace Ecom.Cli.Import;
 
 /// <summary>Sends requests and prepared events to ingestion, with retries that honour Retry-After.</summary>
 /// <remarks>The events are already serialized. The typed client would parse and serialize each of them again.</remarks>
-public sealed class IngestionGateway(HttpClient http, TimeProvider time)
+internal sealed class IngestionGateway(HttpClient http, TimeProvider time)
 {
     private const int MaxAttempts = 20;
     private static readonly TimeSpan _maxDelay = TimeSpan.FromSeconds(30);

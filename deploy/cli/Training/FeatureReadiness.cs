@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
 
-namespace Ecom.Import.Sending;
+namespace Ecom.Cli.Training;
 
 /// <summary>
 /// Lists the features that a shop can use with its data so far, those that follow later, and the missing data.
 /// </summary>
 /// <remarks>Times and amounts are the services' defaults.</remarks>
-public static class FeatureReadiness
+internal static class FeatureReadiness
 {
     private const string Forecasts = "forecasts";
     private static readonly Data _orders = new("orders", "OrderPlaced");

@@ -3,10 +3,10 @@ using System.Security.Authentication;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Ecom.Import.Sending;
+namespace Ecom.Cli.Services;
 
 /// <summary>Explains why a request to a service failed. Each text continues a sentence that names the URL.</summary>
-public static class HttpFailure
+internal static class HttpFailure
 {
     private const int MaxLength = 1_000;
 

@@ -1,7 +1,7 @@
-namespace Ecom.Import.Reading;
+namespace Ecom.Cli.Import;
 
 /// <summary>Moves a history to the present by whole weeks, so that weekdays are preserved.</summary>
-public static class WeekShift
+internal static class WeekShift
 {
     /// <returns>
     /// A whole number of weeks, possibly negative, that moves the last event into the past seven days.

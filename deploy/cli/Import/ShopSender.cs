@@ -1,7 +1,9 @@
-namespace Ecom.Import.Sending;
+using Ecom.Import.Sending;
+
+namespace Ecom.Cli.Import;
 
 /// <summary>Sends a prepared shop: the catalogue first, then the events in order, a few requests at a time.</summary>
-public sealed class ShopSender(IngestionGateway gateway)
+internal sealed class ShopSender(IngestionGateway gateway)
 {
     /// <summary>Higher concurrency gains little, because the server commits concurrent requests together.</summary>
     public const int RequestsInFlight = 4;

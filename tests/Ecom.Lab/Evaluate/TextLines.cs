@@ -1,7 +1,9 @@
-namespace Ecom.Import.Tables;
+using Ecom.Import.Tables;
+
+namespace Ecom.Lab.Evaluate;
 
 /// <summary>Reads the lines of a plain or gzipped text file that is not a table.</summary>
-public static class TextLines
+internal static class TextLines
 {
     /// <summary>Returns the non-blank lines with their one-based numbers.</summary>
     /// <exception cref="SetupException">The file is missing, incomplete, or of an unknown encoding.</exception>
