@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Ecom.Import.Customers;
-using Ecom.Import.Vendors;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;

@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
-using Ecom.Import.Vendors;
 using Ecom.Shops;
 using Ecom.Webhooks;
 

@@ -1,4 +1,3 @@
-using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Storage.Postgres;

@@ -71,14 +71,14 @@ public static class PaymentJson
         WriteList(to, "payment_ids", [rows.First(Targets.Payment), rows.First("paymentReference")]);
 
     /// <summary>Returns the id of the payment that paid an order. Every report of the order can derive it.</summary>
-    internal static string GetOrderPaymentId(string source, string order) =>
+    public static string GetOrderPaymentId(string source, string order) =>
         EventJson.MessageId($"{source}-{order.TrimStart('#')}");
 
-    internal static void WriteOtherIds(Utf8JsonWriter to, IReadOnlyList<string?> ids) =>
+    public static void WriteOtherIds(Utf8JsonWriter to, IReadOnlyList<string?> ids) =>
         WriteList(to, "other_ids", ids);
 
     /// <summary>Writes what all payments of an order have in common.</summary>
-    internal static void WriteOrder(Utf8JsonWriter to, ShopOrder order)
+    public static void WriteOrder(Utf8JsonWriter to, ShopOrder order)
     {
         to.WriteString("reported_by", "shop");
         to.WriteString("order_id", order.Id);

@@ -4,9 +4,9 @@ using Ecom.Import.Orders;
 namespace Ecom.Import.Vendors;
 
 /// <summary>Computes columns of the orders and products of Shopify's webhooks and REST API.</summary>
-internal static class ShopifyColumns
+public static class ShopifyColumns
 {
-    public static void AddOrder(JsonElement order, ComputedColumns columns)
+    internal static void AddOrder(JsonElement order, ComputedColumns columns)
     {
         var lines = order.Items("line_items");
         var entries = ShopifyAgreements.ReadEntries(order);
@@ -47,7 +47,7 @@ internal static class ShopifyColumns
             .FirstOrDefault(note => note.Text("name") == "__ecom_anonymous_id").Text("value"));
     }
 
-    public static void AddProduct(JsonElement product, ComputedColumns columns)
+    internal static void AddProduct(JsonElement product, ComputedColumns columns)
     {
         foreach (var (index, option) in product.Items("options").Index())
         {

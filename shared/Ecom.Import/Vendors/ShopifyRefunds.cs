@@ -9,7 +9,7 @@ namespace Ecom.Import.Vendors;
 /// A return or the removal of an item leaves the order's lines and totals as they were, and adds a refund. If that has
 /// no money, either a refund without items pays it back later, or new lines take its value in an exchange.
 /// </remarks>
-internal sealed class ShopifyRefunds
+public sealed class ShopifyRefunds
 {
     private readonly JsonElement _order;
     private readonly ILookup<string?, JsonElement> _lines;

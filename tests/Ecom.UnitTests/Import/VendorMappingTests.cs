@@ -1,9 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors;
+using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Testing.Recordings;
-using static Ecom.Import.Vendors.Vendor;
-using static Ecom.Import.Vendors.VendorResource;
+using static Ecom.Ingestion.Connectors.Vendor;
+using static Ecom.Ingestion.Connectors.VendorResource;
 using static Ecom.UnitTests.Import.ShopFiles;
 
 namespace Ecom.UnitTests.Import;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Envelopes;
 using Ecom.UnitTests.Import;
 using Ecom.UnitTests.Ingestion;

@@ -1,7 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Ecom.Contracts.Orders;
-using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors;
+using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Orders;
 using Ecom.Ledger;

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Ecom.Analytics.Sales;
 using Ecom.Cli.Verify;
 using Ecom.Contracts.Orders;
-using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.Orders;
 using Ecom.Ledger;

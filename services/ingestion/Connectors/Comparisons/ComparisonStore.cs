@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Ecom.Import.Vendors;
 using Ecom.Ingestion.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;

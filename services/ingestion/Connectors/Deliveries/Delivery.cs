@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Ecom.Import.Vendors;
 using Ecom.Ingestion.Customers;
 
 namespace Ecom.Ingestion.Connectors.Deliveries;

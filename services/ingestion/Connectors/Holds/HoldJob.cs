@@ -1,4 +1,3 @@
-using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors.Pulls;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Jobs;

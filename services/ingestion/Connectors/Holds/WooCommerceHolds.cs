@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors.Pulls;
-using static Ecom.Import.Vendors.WooCommercePayments;
+using static Ecom.Ingestion.Connectors.WooCommerce.WooCommercePayments;
 
 namespace Ecom.Ingestion.Connectors.Holds;
 

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ecom.Api;
-using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors.Pulls;
 using Ecom.Ingestion.Connectors.Shopify;
 using Ecom.Ingestion.Connectors.WooCommerce;

@@ -2,8 +2,9 @@ using System.Text.Json;
 using Ecom.Import.Events;
 using Ecom.Import.Mappings;
 using Ecom.Import.Orders;
+using Ecom.Import.Vendors;
 
-namespace Ecom.Import.Vendors;
+namespace Ecom.Ingestion.Connectors;
 
 /// <summary>One attempt to pay that a shop's order states.</summary>
 internal sealed record OrderPayment(string Id, DateTimeOffset At, decimal Amount, bool Succeeded)

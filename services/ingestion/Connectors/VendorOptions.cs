@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Ecom.Import.Vendors;
+namespace Ecom.Ingestion.Connectors;
 
 /// <summary>A shop system or payment provider.</summary>
 public enum Vendor
@@ -23,7 +23,7 @@ public enum VendorResource
 }
 
 /// <summary>The settings and related data that are needed to convert a vendor's object.</summary>
-public sealed record VendorOptions
+internal sealed record VendorOptions
 {
     /// <summary>The time for changes that have none.</summary>
     public required DateTimeOffset Now { get; init; }
@@ -57,11 +57,11 @@ public sealed record VendorOptions
     /// <summary>The address of a Shopify storefront, for the links of its products.</summary>
     public Uri? ShopUrl { get; init; }
 
-    internal bool IsHistory(DateTimeOffset at) => ScreenedFrom is { } start ? at < start : Backfill;
+    public bool IsHistory(DateTimeOffset at) => ScreenedFrom is { } start ? at < start : Backfill;
 }
 
 /// <summary>The result of converting a vendor's object.</summary>
-public sealed record VendorEvents
+internal sealed record VendorEvents
 {
     /// <summary>Events in the format of <c>POST /v1/batch</c>.</summary>
     public IReadOnlyList<ReadOnlyMemory<byte>> Events { get; init; } = [];

@@ -1,11 +1,12 @@
 using System.Text.Json;
 using Ecom.Import.Events;
 using Ecom.Import.Orders;
+using Ecom.Import.Vendors;
 
-namespace Ecom.Import.Vendors;
+namespace Ecom.Ingestion.Connectors.WooCommerce;
 
 /// <summary>Reads the payment of a WooCommerce order from its status and from the fields of common gateways.</summary>
-public static class WooCommercePayments
+internal static class WooCommercePayments
 {
     private const int MinTransactionIdLength = 8;
 
@@ -14,7 +15,7 @@ public static class WooCommercePayments
         order.Items("meta_data").FirstOrDefault(field => field.Text("key") == key).Text("value");
 
     // An order does not list its attempts, so all of its failures are one decline.
-    internal static IEnumerable<OrderPayment> Read(JsonElement json, ShopOrder order)
+    public static IEnumerable<OrderPayment> Read(JsonElement json, ShopOrder order)
     {
         var isPaid = IsPaid(json);
         if (IsOffline(json) || (!isPaid && json.Text("status") != "failed"))

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Ecom.Import.Events;
 using Ecom.Import.Orders;
+using Ecom.Import.Vendors;
 
-namespace Ecom.Import.Vendors;
+namespace Ecom.Ingestion.Connectors.Shopify;
 
 /// <summary>Reads the attempts to pay for a Shopify order, and its disputes.</summary>
 internal static class ShopifyPayments

@@ -7,14 +7,17 @@ using Ecom.Import.Orders;
 using Ecom.Import.Products;
 using Ecom.Import.Reading;
 using Ecom.Import.Tables;
+using Ecom.Import.Vendors;
+using Ecom.Ingestion.Connectors.Shopify;
+using Ecom.Ingestion.Connectors.WooCommerce;
 
-namespace Ecom.Import.Vendors;
+namespace Ecom.Ingestion.Connectors.Deliveries;
 
 /// <summary>
 /// Converts one object of a vendor's API or webhook to events and products. It uses the preset that reads a file of
 /// such objects, so that connectors and imports agree.
 /// </summary>
-public static class VendorMapping
+internal static class VendorMapping
 {
     private static readonly Dictionary<(Vendor, VendorResource), string> _presets = new()
     {
