@@ -33,33 +33,29 @@ public static class WorkbookFormulas
 
     private static string? FindEmptyFormula(XmlReader xml)
     {
-        var (cell, isFormula, hasValue) = ("", false, false);
-        for (var seen = 0; seen < MaxCheckedCells && xml.Read();)
+        foreach (var _ in ReadElementNames(xml).Where(name => name == "c").Take(MaxCheckedCells))
         {
-            if (xml.NodeType != XmlNodeType.Element)
+            var address = xml.GetAttribute("r") ?? "";
+            using var cell = xml.ReadSubtree();
+            var parts = ReadElementNames(cell).ToHashSet();
+            if (parts.Contains("f") && !parts.Contains("v") && !parts.Contains("is"))
             {
-                continue;
-            }
-
-            switch (xml.LocalName)
-            {
-                case "c" when isFormula && !hasValue:
-                    return cell;
-                case "c":
-                    (cell, isFormula, hasValue) = (xml.GetAttribute("r") ?? "", false, false);
-                    seen++;
-                    break;
-                case "f":
-                    isFormula = true;
-                    break;
-                case "v" or "is":
-                    hasValue = true;
-                    break;
-                default:
-                    break;
+                return address;
             }
         }
 
-        return isFormula && !hasValue ? cell : null;
+        return null;
+    }
+
+    // The reader stands on each element while its name is returned.
+    private static IEnumerable<string> ReadElementNames(XmlReader xml)
+    {
+        while (xml.Read())
+        {
+            if (xml.NodeType == XmlNodeType.Element)
+            {
+                yield return xml.LocalName;
+            }
+        }
     }
 }

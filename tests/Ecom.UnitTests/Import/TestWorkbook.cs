@@ -6,8 +6,12 @@ namespace Ecom.UnitTests.Import;
 /// <summary>Writes small Excel workbooks.</summary>
 internal static class TestWorkbook
 {
-    // Cells are separated by bars. Each is a text, a number, "=" with a date serial, or "f:formula:value".
-    public static byte[] Create(params (string Name, string[] Rows)[] sheets)
+    // Cells are separated by bars. Each is a text, a number, "=" with a date serial, "f:formula:value", or "_" if
+    // it has only a style.
+    public static byte[] Create(params (string Name, string[] Rows)[] sheets) => Create("", sheets);
+
+    /// <param name="extensions">The XML that follows the cells of each sheet.</param>
+    public static byte[] Create(string extensions, params (string Name, string[] Rows)[] sheets)
     {
         using var bytes = new MemoryStream();
         var parts = new ZipArchive(bytes, ZipArchiveMode.Create);
@@ -28,7 +32,7 @@ internal static class TestWorkbook
             var rows = sheet.Rows.Select((row, line) => $"<row r=\"{line + 1}\">{string.Concat(row.Split('|').Select(
                 (cell, column) => Cell($"{(char)('A' + column)}{line + 1}", cell)))}</row>");
             Part($"xl/worksheets/sheet{i}.xml",
-                $"<worksheet xmlns=\"{Main}\"><sheetData>{string.Concat(rows)}</sheetData></worksheet>");
+                $"<worksheet xmlns=\"{Main}\"><sheetData>{string.Concat(rows)}</sheetData>{extensions}</worksheet>");
         }
 
         parts.Dispose();
@@ -43,6 +47,7 @@ internal static class TestWorkbook
 
     private static string Cell(string place, string text) =>
         text.Length == 0 ? ""
+        : text == "_" ? $"<c r=\"{place}\" s=\"1\"/>"
         : text[0] == '=' ? $"<c r=\"{place}\" s=\"1\"><v>{text[1..]}</v></c>"
         : text.Split(':') is ["f", var formula, var value]
             ? $"<c r=\"{place}\"><f>{formula}</f>{(value.Length > 0 ? $"<v>{value}</v>" : "")}</c>"

@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using Ecom.Cli.Import;
-using Ecom.Import.Reading;
 using Ecom.Import.Tables;
 
 namespace Ecom.UnitTests.Import;
@@ -57,6 +56,20 @@ public sealed class WorkbookTests : IDisposable
         var open = Write(("Orders", [Header, string.Format(null, Order, "f:1+1:")]));
         var failure = Assert.Throws<SetupException>(() => _files.Read([open]));
         Assert.Contains("cell D2: the formula has no stored value", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_formula_of_a_drop_down_list_is_not_that_of_the_last_cell()
+    {
+        const string DropDown = """
+            <extLst><ext xmlns:x14="http://schemas.microsoft.com/office/spreadsheetml/2009/9/main"
+                xmlns:xm="http://schemas.microsoft.com/office/excel/2006/main"><x14:dataValidations>
+            <x14:dataValidation type="list"><x14:formula1><xm:f>Lists!$A$1:$A$9</xm:f></x14:formula1>
+            </x14:dataValidation></x14:dataValidations></ext></extLst>
+            """;
+        var book = TestWorkbook.Create(DropDown, ("Orders", [Header, "1|90001|Mug|2|=46086.5|2.5|17850|_"]));
+
+        Assert.Equal(5m, ShopFiles.Report(_files.Read([_files.Write("lists.xlsx", book)])).Revenue);
     }
 
     [Fact]
