@@ -10,6 +10,7 @@ set mapping = (
     ], null))
 )::json;
 
+-- Compatible: the upgrade to 1.3 needs a full stop.
 -- The previews of waiting imports rest on the same assumptions, so their files are read again.
 update imports set state = 'reading', revision = revision + 1, attempts = 0, queued_at = created_at, preview = null
 where state = 'ready' and files_expire_at is not null;

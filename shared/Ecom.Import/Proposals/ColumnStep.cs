@@ -44,7 +44,7 @@ internal sealed class ColumnStep(MappingDraft draft)
             Column("Status", [Targets.Status, Targets.PaymentStatus], "No column: every row is a sale"),
             draft[Targets.Cancelled] is null ? null : Column("Cancelled rows", [Targets.Cancelled]),
             Column("Refunded amount", ["refunded"]),
-            Column("Buyer", [Targets.Customer, Targets.Email]),
+            Column("Buyer", [Targets.Customer, Targets.Email], NoColumn),
             Column("Discount", Charges.DiscountFields),
             Choice("The discount is", Charges.Discount, Charges.GetDiscount(draft), Charges.Discounts),
             Column("Shipping", Charges.ShippingFields),

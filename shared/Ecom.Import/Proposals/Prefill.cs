@@ -5,6 +5,7 @@ namespace Ecom.Import.Proposals;
 /// <summary>Assigns the columns that have common names.</summary>
 internal static class Prefill
 {
+    private const string Optional = "customer email phone cancelled currency country coupon";
     private const string Campaign = " campaign campaignSource campaignMedium campaignTerm campaignContent url referrer";
 
     public static void Fill(MappingDraft draft)
@@ -43,6 +44,15 @@ internal static class Prefill
         {
             var amount = draft.MatchBest(Targets.Price, CommonNames.Vague) ?? draft.MatchBest("listPrice");
             draft.Fill(draft.IsReturns ? "refunded" : Targets.Price, amount);
+        }
+    }
+
+    /// <summary>Assigns columns without values, which later rows or the next export may fill.</summary>
+    public static void FillEmpty(MappingDraft draft)
+    {
+        foreach (var target in draft is { Recognised: null, IsSales: true } ? Optional.Split(' ') : [])
+        {
+            draft.Fill(target, draft.Unused.FirstOrDefault(one => one.Words.Count == 0 && one.Is(target)));
         }
     }
 

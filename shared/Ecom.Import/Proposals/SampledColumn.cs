@@ -16,6 +16,8 @@ internal sealed class SampledColumn(int index, string name, string?[] values)
     private const int MaxExamples = 3;
     private const int MaxExampleLength = 40;
 
+    private bool? _hasAmountRows;
+
     public int Index => index;
 
     public string Name => name;
@@ -39,8 +41,9 @@ internal sealed class SampledColumn(int index, string name, string?[] values)
     public IReadOnlyList<string> Examples =>
         [.. Words.Take(MaxExamples).Select(value => value[..Math.Min(value.Length, MaxExampleLength)])];
 
-    public bool IsNumber => Mostly(
-        value => (NumberText.Read(value.TrimEnd('%'), '.') ?? NumberText.Read(value.TrimEnd('%'), ',')) is not null);
+    /// <summary>Whether most of the different values are numbers, or most rows have an amount.</summary>
+    public bool IsNumber => Mostly(value => ReadNumber(value) is not null) || (_hasAmountRows ??=
+        Filled.Length > 0 && Filled.Count(value => ReadNumber(value) is not (null or 0)) >= Filled.Length * MinShare);
 
     public bool IsFlag => Mostly(value => RecordValues.ParseFlag(value) is not null);
 
@@ -103,6 +106,9 @@ internal sealed class SampledColumn(int index, string name, string?[] values)
 
     /// <summary>Returns the name with example values.</summary>
     public override string ToString() => Is("phone") ? name : $"{name} ({string.Join(", ", Examples)})";
+
+    private static decimal? ReadNumber(string value) =>
+        NumberText.Read(value.TrimEnd('%'), '.') ?? NumberText.Read(value.TrimEnd('%'), ',');
 
     private static decimal?[] ParseNumbers(string?[] texts)
     {

@@ -58,6 +58,7 @@ internal sealed class TableDrafts(IReadOnlyList<Mapping> userMappings, Questions
             Amounts.Resolve(draft, All);
         }
 
+        Prefill.FillEmpty(draft);
         Words.Resolve(draft);
         draft.AfterReading.Add(() => ColumnAnswers.Review(draft));
     }

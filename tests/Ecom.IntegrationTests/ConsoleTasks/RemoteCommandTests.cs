@@ -67,7 +67,8 @@ public sealed class RemoteCommandTests(DemoShop shop) : IAsyncLifetime
             Path.Combine(_folder, "orders.csv"),
             $"Order,Date,SKU,Quantity,Price\n{id},{day},{id},1,9.50\n{id}-2,{day},{id},two,9.50\n");
         await File.WriteAllTextAsync(
-            Path.Combine(_folder, "bad.csv"), $"Order,Date,SKU,Quantity,Price,Order total\n{id},{day},{id},2,10,99\n");
+            Path.Combine(_folder, "bad.csv"),
+            $"Order,Date,SKU,Quantity,Unit price,Order total\n{id},{day},{id},2,10,99\n");
         await File.WriteAllTextAsync(Path.Combine(_folder, "plan.csv"), "supplier,leadTimeDays\nLamps,soon\n");
 
         Assert.Contains("--answer 'bad.csv:totals=keep'", await RunAsync("import bad.csv --yes", exitCode: 1));

@@ -330,7 +330,7 @@ public sealed class StockTests(DemoShop shop)
         await tab.Page.Locator("[type=file]").SetInputFilesAsync(
         [
             CreateCsv("products", $"SKU,Name,Price,Stock{string.Concat(stock)}"),
-            CreateCsv("orders", $"Order,Date,SKU,Quantity,Price{string.Concat(sales)}"),
+            CreateCsv("orders", $"Order,Date,SKU,Quantity,Unit price{string.Concat(sales)}"),
         ]);
         await tab.SeeAsync("£252.00");
         await tab.Page.GetByLabel("More files will follow").CheckAsync();

@@ -95,7 +95,8 @@ public sealed class PlanCommandTests : IAsyncLifetime
         var kept = Assert.Single(await planning.GetSuppliersAsync().ToListAsync());
         Assert.Equal(("M", 5, null, 750), (kept.Name, kept.LeadTimeDays, kept.PackSize, kept.OrderCost));
 
-        await AssertRejectedAsync("At least 0.", Sheet);
+        await AssertRejectedAsync("not text in UTF-8", Sheet);
+        await AssertRejectedAsync("At least 0.", Sheet, "--charset", "windows-1252");
         await AssertRejectedAsync("Added: Assam\nIgnored columns: colour", "Vendor;colour\nAssam;red\n;blue");
         await AssertRejectedAsync("'latin 1' is not the name of a code page", Sheet, "--charset", "latin 1");
     }

@@ -163,7 +163,7 @@ public sealed partial class ImportTests
     public async Task A_gift_card_of_an_earlier_catalogue_is_no_sale_and_a_negative_row_counts_once()
     {
         await _api.ImportAsync($"SKU,Name,Price,Gift Card\n{_id}-gift,Voucher,25,true\n");
-        var file = $"Order,Date,Customer ID,Items,Total\n{_id}-1,2026-03-01,k,\"1× {_id}-gift, 1× MUG\",50\n"
+        var file = $"Order,Date,Customer ID,Items,Order total\n{_id}-1,2026-03-01,k,\"1× {_id}-gift, 1× MUG\",50\n"
             + $"{_id}-1,2026-03-05,k,\"1× MUG, -1× MUG\",-25\n";
 
         var (first, second) = (await _api.ImportAsync(file), await _api.ImportAsync(file));

@@ -29,7 +29,7 @@ public sealed partial class ImportTests
     {
         const int Chunk = UploadStore.ChunkBytes;
         var bytes = Encoding.UTF8.GetBytes(ImportApi.Orders(_id, 1_000)
-            .Replace("Price\n", "Price,Note\n", StringComparison.Ordinal)
+            .Replace("price\n", "price,Note\n", StringComparison.Ordinal)
             .Replace(".00\n", $".00,{new string('x', 2_500)}\n", StringComparison.Ordinal));
         var id = await _api.CreateAsync(bytes.Length);
         using (var socket = new TcpClient("127.0.0.1", ingestion.Service.Address.Port))
@@ -184,7 +184,7 @@ public sealed partial class ImportTests
         await AgeAsync(unread, "61 minutes");
 
         Assert.Equal(["7.00", "five"], export.GetProperty("uploadedRows").EnumerateArray()
-            .Select(row => row.GetProperty("cells").GetProperty("Price").GetString()));
+            .Select(row => row.GetProperty("cells").GetProperty("Unit price").GetString()));
         foreach (var import in new[] { done, again })
         {
             var csv = await _api.Http.GetStringAsync($"/v1/imports/{import.Id}/rejected.csv");

@@ -124,8 +124,9 @@ public sealed partial class ImportTests(IngestionFixture ingestion) : IClassFixt
     [InlineData(0, "cancelled,,", "on hold,,")]
     public async Task An_order_is_cancelled_if_a_later_export_cancels_all_of_it(int count, params string[] states)
     {
-        await _api.ImportAsync($"{WithStatus}{_id},2026-03-14,k,P0,1,5.00,completed,,\n");
-        var later = $"{WithStatus}{_id}-unknown,2026-03-15,k,P0,1,5.00,cancelled,,\n"
+        const string WithType = "Order ID,Date,Customer ID,SKU,Quantity,Unit price,Status,Cancelled at,Type\n";
+        await _api.ImportAsync($"{WithType}{_id},2026-03-14,k,P0,1,5.00,completed,,Invoice\n");
+        var later = $"{WithType}{_id}-unknown,2026-03-15,k,P0,1,5.00,cancelled,,\n"
             + string.Concat(states.Select((state, i) => $"{_id},2026-03-14,k,P{i},1,5.00,{state}\n"));
 
         Assert.Equal(count, (await _api.ImportAsync(later)).CancelledSince);

@@ -13,6 +13,28 @@ public sealed class QuestionTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     // Each case has two sales of one mug or more. The columns follow "Order,Date,SKU,Qty".
+    [Fact]
+    public void A_column_that_was_empty_when_its_mapping_was_saved_is_read_in_the_next_file()
+    {
+        const string Header = "Order,Date,Customer ID,SKU,Unit price,Cancelled at\n";
+        var saved = _files.Preview([_files.Write("a.csv", Header + "1,2026-03-01,,MUG,5.00,\n")]).Reader.Mappings;
+        var next = _files.Write("b.csv", Header + "2,2026-03-02,k,MUG,5.00,\n3,2026-03-02,k,MUG,5.00,2026-03-03\n");
+
+        var orders = ShopFiles.Events(_files.Read([next], own: [.. saved]), "Order Completed");
+
+        Assert.Equal("2 k", ShopFiles.Show(orders, "order_id userId"));
+    }
+
+    [Fact]
+    public void One_word_among_equal_prices_rejects_only_its_row()
+    {
+        var rows = Enumerable.Range(1, 20).Select(row => $"{row},2026-03-01,MUG,{(row < 20 ? "5.00" : "five")}\n");
+
+        var report = ShopFiles.Report(_files.Read($"Order,Date,SKU,Unit price\n{string.Concat(rows)}"));
+
+        Assert.Equal((95m, 1), (report.Revenue, report.Rejected));
+    }
+
     [Theory]
     [InlineData("Unit Price", "2,10", "1,5", 25)]
     [InlineData("Line Total", "2,10", "1,5", 15)]

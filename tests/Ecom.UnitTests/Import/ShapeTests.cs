@@ -145,7 +145,7 @@ public sealed class ShapeTests : IDisposable
 
         Assert.Empty(Preview(Report).Reader.Proposals[0].Step);
         Assert.Equal(
-            ["Order", "Date", "SKU", "Qty", "Amount", "order", "none"],
+            ["Order", "Date", "SKU", "Qty", "Amount", "order", "none", "none"],
             reader.Proposals[0].Step.Where(one => !one.IsOptional).Select(one => one.Value));
         Assert.Equal(["1", "2", "3"], sample.Orders.Select(order => order.Id));
         Assert.Equal(new SampleLine("CAP", 3, null), sample.BestSellers[0]);

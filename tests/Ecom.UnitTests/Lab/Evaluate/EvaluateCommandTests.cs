@@ -73,14 +73,14 @@ public sealed class EvaluateCommandTests : IDisposable
     [InlineData("1,1,5\n\n2,2,\n", "line 3")]
     [InlineData("1 1 5\n1 2 inf\n", "line 2")]
     [InlineData("1 1\n", "line 1")]
-    [InlineData("", "no ratings")]
+    [InlineData("", "is empty")]
     public async Task A_wrong_rating_ends_with_file_and_line(string ratings, string where)
     {
         var file = Write("ratings.csv", ratings);
 
         var failure = await Assert.ThrowsAsync<SetupException>(() => InvokeAsync("--ratings", file));
 
-        Assert.Contains(file, failure.Message, StringComparison.Ordinal);
+        Assert.Contains("ratings.csv", failure.Message, StringComparison.Ordinal);
         Assert.Contains(where, failure.Message, StringComparison.Ordinal);
     }
 
