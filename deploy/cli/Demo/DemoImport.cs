@@ -20,7 +20,7 @@ internal static class DemoImport
         var rows = products.Select((product, i) => string.Create(
             CultureInfo.InvariantCulture,
             $"stall-{1 + (i / 2)},{day:yyyy-MM-dd},{product["productId"]},{(i == 7 ? "two" : "1")},{9 + i}.50\n"));
-        var bytes = Encoding.UTF8.GetBytes($"Order,Date,SKU,Quantity,Price\n{string.Concat(rows)}");
+        var bytes = Encoding.UTF8.GetBytes($"Order,Date,SKU,Quantity,Unit price\n{string.Concat(rows)}");
         var files = new[] { new { name = "market-stall.csv", size = bytes.Length } };
         var import = await client.PostAsync("ingestion", "/v1/imports", new { files }, cancellation);
         var path = $"/v1/imports/{import!["id"]}";

@@ -16,6 +16,7 @@ public sealed class FraudLookupTests(DemoShop shop)
         var card = tab.Card("IP countries");
 
         await tab.Button("Upload", card).ClickAsync();
+        await Assertions.Expect(tab.Dialog.Locator("form :focus")).ToHaveCountAsync(1);
         await UploadAsync(database[..^20]);
         await tab.SeeAsync("its end is missing", tab.Dialog);
         await UploadAsync(database);

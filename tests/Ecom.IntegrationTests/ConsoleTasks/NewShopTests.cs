@@ -138,6 +138,8 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         await tab.SeeAsync("No imports yet");
         await tab.Page.Locator("[type=file]").SetInputFilesAsync(
             new FilePayload { Name = "till.csv", MimeType = "text/csv", Buffer = CreateTillExport() });
+        await tab.Card("Columns").GetByLabel("Order", new() { Exact = true }).SelectOptionAsync("Slip");
+        await tab.Card("Columns").GetByLabel("Quantity", new() { Exact = true }).SelectOptionAsync("How many");
         await tab.Card("Columns").GetByLabel("Buyer").SelectOptionAsync("Loyalty card");
         await tab.Card("Columns").GetByLabel("Product", new() { Exact = true }).SelectOptionAsync("Ware");
         await tab.Page.GetByText("More fields").ClickAsync();
@@ -228,7 +230,7 @@ public sealed class NewShopTests(EmptyShop shop) : IClassFixture<EmptyShop>
         async Task<Guid> ImportAsync(string rows)
         {
             string[] paths = [Path.Combine(shop.Instance.Root, "orders.csv")];
-            await File.WriteAllTextAsync(paths[0], $"Order,Date,Customer ID,SKU,Quantity,Price,Status\n{rows}");
+            await File.WriteAllTextAsync(paths[0], $"Order,Date,Customer ID,SKU,Quantity,Unit price,Status\n{rows}");
             var import = await client.CreateAsync(paths, new ImportOptions(), default);
             await client.RunAsync(import, paths, train: false, (_, _, _) => { }, default);
             return import.Id;

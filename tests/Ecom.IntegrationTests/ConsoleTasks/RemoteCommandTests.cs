@@ -65,7 +65,7 @@ public sealed class RemoteCommandTests(DemoShop shop) : IAsyncLifetime
         var day = $"{TimeProvider.System.GetUtcNow().AddDays(-3):yyyy-MM-dd}";
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "orders.csv"),
-            $"Order,Date,SKU,Quantity,Price\n{id},{day},{id},1,9.50\n{id}-2,{day},{id},two,9.50\n");
+            $"Order,Date,SKU,Quantity,Unit price\n{id},{day},{id},1,9.50\n{id}-2,{day},{id},two,9.50\n");
         await File.WriteAllTextAsync(
             Path.Combine(_folder, "bad.csv"),
             $"Order,Date,SKU,Quantity,Unit price,Order total\n{id},{day},{id},2,10,99\n");

@@ -32,7 +32,8 @@ public sealed partial class ImportTests
         await _api.ImportAsync($"{Listing}{_id},Boot,36,{_id},1,100");
 
         await _api.ImportAsync($"{Listing}{_id},Boot,36,{_id},1,100\n{_id},,37,{_id},2,100");
-        var sales = await _api.ImportAsync($"Order,Date,SKU,Item name,Unit price\n{_id},2026-03-14,{_id},Boot - 37,100");
+        var sales =
+            await _api.ImportAsync($"Order,Date,SKU,Item name,Unit price\n{_id},2026-03-14,{_id},Boot - 37,100");
 
         Assert.Equal((1, 1), (sales.CatalogueMatch!.SoldLines, sales.CatalogueMatch.MatchedLines));
         Assert.Equal([" false 0", "-36 true 1", "-37 true 2"], await ingestion.ColumnAsync($"""

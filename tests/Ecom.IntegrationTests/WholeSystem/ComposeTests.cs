@@ -23,7 +23,7 @@ public sealed partial class ComposeTests(ComposeStack stack) : IClassFixture<Com
         var customer = await AssertDemoWorksAsync(client);
         var yesterday = TimeProvider.System.GetUtcNow().AddDays(-1);
         await File.WriteAllTextAsync(stack.GetPath("orders.csv"), $"""
-            order_id,customer_id,date,product_id,name,quantity,price
+            order_id,customer_id,date,product_id,name,quantity,unit_price
             imported-1,imported,{yesterday:yyyy-MM-dd},imported-mug,Mug,2,7.50
             """);
         await stack.RunAsync("import", "orders.csv", "--yes", "--no-training");

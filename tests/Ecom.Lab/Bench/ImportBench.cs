@@ -74,7 +74,7 @@ internal sealed class ImportBench(InstanceDirectory instance, IngestionTarget ta
     private static int WriteOrders(FileStream file, int megabytes)
     {
         using var text = new StreamWriter(file);
-        text.WriteLine("Order,Date,Customer ID,Email,Country,SKU,Product name,Category,Quantity,Price,Note");
+        text.WriteLine("Order,Date,Customer ID,Email,Country,SKU,Product name,Category,Quantity,Unit price,Note");
         var (random, rows, run) = (new Random(1), 0, $"{Guid.NewGuid():N}"[..8]);
         var now = TimeProvider.System.GetUtcNow();
         for (var order = 0; file.Position < megabytes * 1_000_000L; order++)
