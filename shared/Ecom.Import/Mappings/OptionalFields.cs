@@ -70,6 +70,9 @@ public static class OptionalFields
             return null;
         }
 
+        // The mapping's scale turns a percentage into a rate.
+        text = row.Table.Mapping.Scale.ContainsKey(target) ? text.TrimEnd('%') : text;
+
         // A file with only integer prices does not reveal its decimal separator.
         var point = row.Table.DecimalSeparator;
         if ((RecordValues.TryReadSum(text, point, out var number)

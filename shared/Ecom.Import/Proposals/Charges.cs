@@ -7,6 +7,7 @@ internal static class Charges
 {
     public const string Discount = Targets.Discount;
     public const string Tax = "tax";
+    public const string TaxRate = "taxRate";
     public const string Included = "included";
     public const string TaxesIncluded = "taxesIncluded";
 
@@ -74,8 +75,18 @@ internal static class Charges
             draft.SetOpen(Discount, HasSurcharges(draft, column) || (isRepeated && !varies));
         }
 
-        target = varies && draft.HasRowPerLine ? _perLine.GetValueOrDefault(target, target) : target;
+        // Without an order number or a buyer, equal rows become one order, which must keep the amounts of each.
+        var isPerLine = varies || draft.Find(Targets.Order, Targets.Customer, Targets.Email) is null;
+        target = isPerLine && draft.HasRowPerLine ? _perLine.GetValueOrDefault(target, target) : target;
         draft.Set(target, draft[target] is { } other ? SampledColumn.Join(other, column) : column);
+    }
+
+    /// <summary>Reads a column as the rate of tax, be it written as 19, 19% or 0.19.</summary>
+    public static void SetTaxRate(MappingDraft draft, SampledColumn column)
+    {
+        draft.Settle(TaxRate, column);
+        draft.Scale(TaxRate, column.Numbers.Any(rate => rate >= 1) ? 0.01m : 1);
+        draft.SetOpen(Tax, draft.IsOpen(Tax) || draft.Find(TaxFields) is null);
     }
 
     public static void SetTax(MappingDraft draft, bool isIncluded)
@@ -119,7 +130,7 @@ internal static class Charges
     /// <param name="hasTotal">Whether each order has a total, which shows whether its tax came on top.</param>
     public static void ResolveTax(MappingDraft draft, StatedSums sums, bool hasTotal)
     {
-        var column = draft.Find(TaxFields);
+        var column = draft.Find([.. TaxFields, TaxRate]);
         var text = $"Is the tax in {column} on top of the prices, or within them?";
         if (column is not null && draft.Decide(Tax, sums.AddsTax ? "added" : null, text, Taxes, Matters) is { } basis)
         {

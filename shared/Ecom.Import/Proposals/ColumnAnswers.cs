@@ -20,7 +20,8 @@ internal static class ColumnAnswers
         ("subtotal", "The amount of the order's goods"), ("discount", "An amount that is still to be taken off"),
         ("lineDiscountPercent", "A percentage that is still to be taken off"),
         ("shipping", "Shipping that the buyer paid"), ("tax", "Tax on top of the prices"),
-        ("includedTax", "Tax within the prices"), ("fee", "A fee that the buyer paid"),
+        ("includedTax", "Tax within the prices"), (Charges.TaxRate, "The rate of tax"),
+        ("fee", "A fee that the buyer paid"),
         ("total", "The order's total"), ("refunded", "Money that was paid back"),
         ("status", "The order's status"), ("type", "Whether the row is a sale, a refund or neither"),
         ("cancelled", "It marks cancelled rows"), (Refund, "It marks refunded rows"),
@@ -155,6 +156,9 @@ internal static class ColumnAnswers
                 break;
             case Targets.Discount or "shipping" or "tax" or OptionalFields.Tax or "fee":
                 Charges.Add(draft, role, column);
+                break;
+            case Charges.TaxRate:
+                Charges.SetTaxRate(draft, column);
                 break;
             case Targets.Price or Targets.LinePrice:
                 Amounts.SetGoods(draft, role, column);

@@ -91,6 +91,10 @@ internal sealed class TableSample
         return CellValues.IsMissing(cell) ? [] : cell[..Math.Min(cell.Length, MaxValueLength)];
     }
 
+    // A report that groups its rows ends each group with "Total" and the group's name.
+    private static bool IsSum(TableReader row) => GetCells(row).OfType<string>().FirstOrDefault() is { } label
+        && (CellValues.IsTotal(label) || (CellValues.IsTotal(label.Split(' ')[0]) && GetCells(row).Contains(null)));
+
     private IEnumerable<TableReader> ReadRows()
     {
         using var rows = Table.Open(Header);
@@ -98,7 +102,7 @@ internal sealed class TableSample
         for (var row = 0; rows.Read(); row++)
         {
             if (row > HeaderRow && shape.FindError(rows) is null && !rows.IsBlank && !shape.RepeatsHeader(rows)
-                && !shape.IsFooter(rows) && !CellValues.IsTotal(GetCells(rows).OfType<string>().FirstOrDefault()))
+                && !shape.IsFooter(rows) && !IsSum(rows))
             {
                 yield return rows;
             }

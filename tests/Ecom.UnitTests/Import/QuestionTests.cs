@@ -26,6 +26,46 @@ public sealed class QuestionTests : IDisposable
     }
 
     [Fact]
+    public void Equal_rows_without_order_or_buyer_each_have_their_shipping()
+    {
+        var history = _files.Read("Date,SKU,Qty,Price,Shipping\n2026-03-02,MUG,1,10,4\n2026-03-02,MUG,1,10,4\n");
+
+        Assert.Equal(8, ShopFiles.Report(history).Sums!.Shipping);
+    }
+
+    [Fact]
+    public void The_subtotals_of_a_grouped_report_raise_no_question()
+    {
+        var (reader, history) = _files.Preview([_files.Write("sales.csv", """
+            Type,Date,Order,Item,Qty,Unit price,Amount
+            Mugs,,,,,,
+            Invoice,2026-03-01,1,Mug,2,10.00,20.00
+            Invoice,2026-03-01,1,Freight,1,5.00,5.00
+            Total Mugs,,,,3,,25.00
+            """)]);
+
+        Assert.Empty(Ids(reader));
+        Assert.Equal(20, ShopFiles.Report(history).Revenue);
+    }
+
+    [Theory]
+    [InlineData("19%", "7%")]
+    [InlineData("19", "7")]
+    [InlineData("0.19", "0.07")]
+    public void A_rate_of_tax_is_sent_with_the_answer_whether_it_is_on_top(string one, string other)
+    {
+        string[] rows = [$"1,10,{one}", $"1,5,{other}"];
+
+        var open = Preview("Unit Price,Band", rows[0], rows[1], "role.Band=taxRate").Reader;
+        var history = Preview("Unit Price,Band", rows[0], rows[1], "role.Band=taxRate", "tax=added").History;
+
+        Assert.Equal(["shop.csv:tax"], Ids(open));
+        Assert.Equal(
+            "False [{MUG 10 1 0.19}]; False [{MUG 5 1 0.07}]",
+            ShopFiles.Show(ShopFiles.Events(history), "taxes_included products"));
+    }
+
+    [Fact]
     public void One_word_among_equal_prices_rejects_only_its_row()
     {
         var rows = Enumerable.Range(1, 20).Select(row => $"{row},2026-03-01,MUG,{(row < 20 ? "5.00" : "five")}\n");
