@@ -166,7 +166,7 @@ internal static class Amounts
         var choices = Array.FindAll(Scopes, one => IsPossible(one.Choice));
         var text = $"What is the amount in {column} for?{(differs ? " It differs between the rows of an order." : "")}";
         draft.SetOpen(ScopeId, draft.IsOpen(ScopeId) || (differs && isWhole));
-        if (draft.Decide(ScopeId, sums.Scope, text, choices, Matters) is { } scope)
+        if (draft.Decide(ScopeId, sums.Scope ?? (HasOwnNames(draft) ? "unit" : null), text, choices, Matters) is { } scope)
         {
             // The lines that are packed into a row are all of the order's goods.
             draft.Move(column, _fields[scope == "line" && draft.IsPacked ? "goods" : scope]);
@@ -183,6 +183,14 @@ internal static class Amounts
             return hasCounts || (differs ? isWhole : draft.HasBaskets || hasCharges);
         }
     }
+
+    // A file that is written with the names of Ecom's fields means those fields, unless its rows speak against that.
+    private static bool HasOwnNames(MappingDraft draft) =>
+        (draft[Targets.Price], draft[Targets.Quantity], draft[Targets.Product])
+            is ({ Name: Targets.Price } price, { Name: Targets.Quantity }, { } product)
+        && !price.Numbers.Index().Where(row => row.Item > 0 && draft.Units(row.Index) > 0)
+            .GroupBy(row => (product.Values[row.Index], row.Item / draft.Units(row.Index)), row => row.Item)
+            .Any(rows => rows.Distinct().Count() > 1);
 
     // Some marketplaces report what was paid after refunds. The owner is then asked about their column.
     private static bool IsAfterRefunds(MappingDraft draft) =>

@@ -124,6 +124,18 @@ public sealed class QuestionTests : IDisposable
     }
 
     [Theory]
+    [InlineData("2,10", "1,10", new string[0])]
+    [InlineData("2,20", "1,10", new[] { "own.csv:amountPer" })]
+    public void The_names_of_Ecoms_fields_state_a_unit_price_unless_it_grows_with_the_quantity(
+        string one, string other, string[] open)
+    {
+        var file = _files.Write(
+            "own.csv", $"order,date,sku,quantity,price\n1,2026-03-14,MUG,{one}\n2,2026-03-15,MUG,{other}");
+
+        Assert.Equal(open, Ids(_files.Preview([file]).Reader));
+    }
+
+    [Theory]
     [InlineData("Price", "1,10", "2,10", "amountPer")]
     [InlineData("Unit Price,Tax", "2,10,0", "2,10,2", "tax")]
     [InlineData("Unit Price,Discount", "2,10,", "2,10,2", "discount")]
