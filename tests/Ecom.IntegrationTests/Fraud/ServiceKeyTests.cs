@@ -40,6 +40,7 @@ public sealed class ServiceKeyTests : IDisposable
     [InlineData("training", "GET /v1/models/fraud/versions/1/artefact", "fraud profiling recommendation")]
     [InlineData("fraud", "GET /v1/history/payments", "training")]
     [InlineData("fraud", "GET /v1/decisions", "")]
+    [InlineData("training", "GET /v1/models", "")]
     public async Task New_and_upgraded_service_keys_do_only_their_job(string service, string route, string clients)
     {
         var generated = GeneratedKeys.All.Where(key => key.Scopes.Contains("service")).ToArray();
