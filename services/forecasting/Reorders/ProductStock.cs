@@ -17,6 +17,9 @@ internal sealed record ProductStock
     /// <summary>No order is proposed more days than this before its last day, unless the terms ask for it.</summary>
     public const int MaxDaysEarly = 60;
 
+    /// <summary>A variant that sold in this many days before its forecast is replaced when it is sold out.</summary>
+    public const int RecentDays = 56;
+
     public required string ProductId { get; init; }
 
     /// <summary>The list price divided by the net price.</summary>
@@ -58,6 +61,9 @@ internal sealed record ProductStock
 
     /// <summary>Whether it is in a markdown that has not been cancelled.</summary>
     public bool IsCleared { get; init; }
+
+    /// <summary>Whether it is a sold-out variant that has sold in the <see cref="RecentDays"/>.</summary>
+    public bool IsSellingVariant { get; init; }
 
     public DateOnly? SoldFrom { get; init; }
 
@@ -111,6 +117,7 @@ internal sealed record ProductStock
                 FixedQuantity = Supply?.OrderQuantity,
                 SaleDays = new[] { SoldUntil, Supply?.LastDay }.Min()?.DayNumber - Today.DayNumber + 1,
                 CanOrder = IsStocked && IsRestocked && !IsBought && !IsCleared,
+                IsSellingVariant = IsSellingVariant,
                 MaxDaysEarly = terms.HasOwnTarget ? null : MaxDaysEarly + (int)(2 * policy.LeadTimeDeviation),
             },
         };

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ecom.Forecasting.Algorithms.Inventory;
 using Ecom.Shops.Tables;
 
 namespace Ecom.Forecasting.Reorders;
@@ -34,6 +35,10 @@ internal static class ReorderReason
         var limit = proposal.SafetyStockLimited
             ? " The safety stock is limited in proportion to its sales; set its own service level to keep more."
             : "";
+        var variant = proposal is { Needed: 1, BackOrders: 0, Stock: 0, UnderWay: 0, LastDay: null }
+            && proposal.OrderUpTo < StockPath.MinUnits
+            ? " One is ordered, so that customers find it again."
+            : "";
         var late = proposal.Late switch
         {
             0 => "",
@@ -42,7 +47,7 @@ internal static class ReorderReason
         };
         return $"{char.ToUpperInvariant(position[0])}{position[1..]}{owed}; "
             + $"{demand} expected to sell {Until(proposal)}{returns}{reserve}."
-            + RunsOut(proposal) + gap + Lasts(proposal) + orderDay + late + limit;
+            + variant + RunsOut(proposal) + gap + Lasts(proposal) + orderDay + late + limit;
     }
 
     private static string RunsOut(ReorderProposal proposal) => proposal switch

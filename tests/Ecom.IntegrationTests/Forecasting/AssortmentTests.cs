@@ -70,6 +70,22 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
+    public async Task A_slow_size_that_has_just_sold_out_is_replaced()
+    {
+        await using var shop = await StartAsync();
+        foreach (var (size, daysAgo) in new[] { ("37", 50), ("38", 70), ("39", 150), ("40", 250), ("41", 350) })
+        {
+            await shop.SellAsync(size, 1, _ => 1, until: daysAgo);
+            await shop.PublishAsync(shop.Product(size, 0) with { Group = "boot" });
+        }
+
+        await shop.SellAsync("laces", 360, _ => 1);
+        await shop.ForecastAllAsync();
+
+        Assert.Equal(["37"], await ProposedAsync(shop));
+    }
+
+    [Fact]
     public async Task A_bundle_takes_its_parts_whenever_its_contents_arrive()
     {
         await using var shop = await StartAsync();

@@ -51,9 +51,12 @@ internal sealed class ReorderRule(StockProjection product)
             Demand = Sum(day, next),
             Returns = earlyReturns + Sum(arrival, next) - untilNext,
         };
+        var least = day == 0 && !isLast && IsMissingVariant(shelf, arrival, end)
+            ? none with { Needed = 1, Quantity = 1 }
+            : none;
         if (!product.CanOrder || shelf.Net > safety + untilNext + Tolerance)
         {
-            return none;
+            return least;
         }
 
         // A peak that is over when the order arrives needs no safety stock.
@@ -65,11 +68,11 @@ internal sealed class ReorderRule(StockProjection product)
             : GetNeeded(shelf, arrival, end, new StockPolicy(safety, safety + untilNext, safety + untilEnd));
         if (needed > 0 && !isLast && CanWait(shelf, day, arrival))
         {
-            return none with { CanWait = true };
+            return least with { CanWait = least.Quantity == 0 };
         }
 
         var packs = Math.Ceiling(Math.Max(needed, product.MinQuantity) / product.PackSize);
-        return needed <= 0 ? none : none with
+        return needed <= 0 ? least : none with
         {
             Levels = GetLevels(),
             Needed = int.CreateSaturating(needed),
@@ -108,6 +111,12 @@ internal sealed class ReorderRule(StockProjection product)
             ? lot * Math.Ceiling(Math.Max(bridge, Math.Floor(levels.ReorderPoint - position + Tolerance) + 1) / lot)
             : Math.Max(bridge, RoundUp(levels.OrderUpTo - position));
     }
+
+    // The demand for a single size often rounds to nothing, so a style would lose its sizes one by one.
+    private bool IsMissingVariant(Shelf shelf, int arrival, int end) =>
+        product is { IsSellingVariant: true, CanOrder: true, PackSize: 1, MinQuantity: <= 1, FixedQuantity: null }
+        && product is { Stock: 0, BackOrders: 0, Deliveries: [] } && shelf.Net < StockPath.MinUnits
+        && Sum(arrival, end + IdleDays) >= 1 - _policy.ServiceLevel;
 
     // A slow seller can be below its safety stock and still last for months.
     private bool CanWait(Shelf shelf, int day, int arrival)

@@ -44,6 +44,9 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
     /// <summary>The most days by which an order may precede the last day to order, or null for no limit.</summary>
     public int? MaxDaysEarly { get; init; }
 
+    /// <summary>Whether it is a variant that has sold lately, and so is replaced however slowly it sells.</summary>
+    public bool IsSellingVariant { get; init; }
+
     /// <summary>The first day without demand, because the sale or the outlook has ended.</summary>
     public int EndDay =>
         Math.Clamp(Math.Min(SaleDays ?? int.MaxValue, Policy.LastPeriod ?? int.MaxValue), 0, Outlook.Units.Length);

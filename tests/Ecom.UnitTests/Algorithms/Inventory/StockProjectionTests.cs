@@ -156,6 +156,22 @@ public sealed class StockProjectionTests
         Assert.InRange(plan.Orders[0].Levels.SafetyStock / daily.GetOrder().Levels.SafetyStock, 1.2, 1.8);
     }
 
+    [Fact]
+    public void A_sold_out_variant_that_sold_lately_is_replaced_by_one_unit()
+    {
+        var size = Create(demand: _ => 0.001f) with { IsSellingVariant = true };
+        StockProjection[] others =
+        [
+            size with { IsSellingVariant = false }, size with { Stock = 1 }, size.WithOrder(1),
+            size with { PackSize = 6 }, size with { CanOrder = false }, size with { SaleDays = 20 },
+            Create(demand: day => day < 7 ? 0.1f : 0) with { IsSellingVariant = true },
+        ];
+
+        Assert.Equal((1, 1), (size.GetOrder().Quantity, size.Plan(365).Orders.Sum(order => order.Quantity)));
+        Assert.All(others, other => Assert.Equal(0, other.GetOrder().Quantity));
+        Assert.Equal(150, (Create() with { IsSellingVariant = true }).GetOrder().Quantity);
+    }
+
     private static ReturnOutlook HalfAfterTenDays(double due) =>
         new([.. new double[10], 0.5], [.. Enumerable.Repeat(due, 10)], 0);
 
