@@ -2,6 +2,7 @@ using Ecom.Forecasting.Api;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
+using Ecom.Storage.Postgres;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Forecasting.Evaluation;
@@ -25,7 +26,8 @@ internal static class AccuracyEndpoints
                 + "`by=month`, group 1 is the first 30 days ahead, and all days of the backtest count.")
             .WithParameter("source", "`live` for served forecasts, or `backtest` for forecasts of a sample of "
                 + "products that were made afterwards from the sales up to past days. The default is `live` once it "
-                + "has results. Months ahead exist only in the backtest.")
+                + "has results. Months ahead exist only in the backtest. If that is missing or outdated, reading it "
+                + "starts a new one in the background.")
             .RequireScope(Scopes.Read, Scopes.View);
         app.MapGet("/v1/accuracy/falls", GetAccuracyFalls)
             .WithSummary("Lists the weeks in which forecasts were much less accurate than usual, newest first.")
@@ -40,6 +42,7 @@ internal static class AccuracyEndpoints
 
     private static async Task<Results<Ok<IReadOnlyList<Accuracy>>, ValidationProblem>> GetAccuracy(
         AccuracyStore store,
+        ShopBacktest backtest,
         [AsParameters] OffsetPaging paging,
         CancellationToken cancellation,
         string by = "shop",
@@ -66,6 +69,15 @@ internal static class AccuracyEndpoints
         {
             source = Accuracy.Backtest;
             rows = await ReadAsync(paging.Offset, limit);
+        }
+
+        try
+        {
+            await (source == Accuracy.Backtest ? backtest.RequestAsync(cancellation) : Task.CompletedTask);
+        }
+        catch (Exception error) when (PostgresFailure.IsReadOnly(error))
+        {
+            // A standby still has the last results.
         }
 
         return TypedResults.Ok(

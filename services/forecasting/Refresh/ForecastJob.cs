@@ -32,7 +32,7 @@ internal sealed class ForecastJob(
     private TimeZoneInfo _timeZone = shop.TimeZone;
 
     public override IReadOnlyList<string> Tables =>
-        ["forecast_runs", "stale_forecasts", "order_lines", "launches", "arriving_history"];
+        ["forecast_runs", "stale_forecasts", "order_lines", "launches", "arriving_history", "backtest_progress"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
@@ -61,7 +61,7 @@ internal sealed class ForecastJob(
             }
             else if (import != ImportState.Arriving)
             {
-                await backtest.ContinueAsync(last.RunId, origin, cancellation);
+                await backtest.ContinueAsync(last.RunId, cancellation);
             }
         }
     }

@@ -28,7 +28,7 @@ internal sealed class ReturnJob(
     {
         var version = await reader.ReadVersionAsync(cancellation);
         var isDue = version.LastRun != _learnt.LastRun || (version != _learnt && _sinceStart.Elapsed >= _pause);
-        if (!isDue || version.Changes == 0)
+        if (!isDue || version is { Changes: 0 } or { LastRun: null })
         {
             return;
         }

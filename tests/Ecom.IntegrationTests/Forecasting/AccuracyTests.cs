@@ -1,6 +1,7 @@
 using Dapper;
 using Ecom.Api.Forecasting;
 using Ecom.Contracts.Models;
+using Ecom.Forecasting.Refresh;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using MassTransit;
@@ -59,6 +60,22 @@ public sealed class AccuracyTests
         var rows = await Eventually.ReadAsync(() => shop.ReadAsync<Accuracy[]>("/v1/accuracy"), all => all.Length > 0);
 
         Assert.Equal((28, 0, 0.25), (rows[0].Sold, rows[0].SoldWithoutForecast, rows[0].SampleShare));
+    }
+
+    [Fact]
+    public async Task A_backtest_that_nobody_reads_waits_for_the_night()
+    {
+        await using var shop = await StartAsync(("Forecasting:BacktestProducts", "1"));
+        await shop.SellAsync("tea", 60, _ => 1);
+        await shop.ForecastAllAsync();
+        await JobCycle.RunAsync<ForecastJob>(shop.Service);
+        Assert.Equal(0, await shop.CountAsync("backtest_progress"));
+
+        shop.Clock.Now = LastDay.AddDays(1).AddHours(15);
+        await shop.ForecastAllAsync();
+
+        await Eventually.BeTrueAsync(
+            async () => await shop.CountAsync("accuracy_records where source = 'backtest'") > 0);
     }
 
     [Fact]

@@ -237,6 +237,7 @@ public sealed class OutlookTests
         await ExecuteAsync(shop, "delete from accuracy_records");
         await shop.RestartAsync("Forecasting:BacktestProducts", "10");
         await shop.ForecastAllAsync();
+        await shop.ReadAsync<Accuracy[]>("/v1/accuracy?source=backtest");
         Assert.Equal(0, await shop.CountAsync("backtest_progress where days_back <> '{}'"));
         Assert.Equal(0, await shop.CountAsync("accuracy_records"));
     }

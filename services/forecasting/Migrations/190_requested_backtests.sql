@@ -1,0 +1,1 @@
+call watch_tables('backtest_progress');
