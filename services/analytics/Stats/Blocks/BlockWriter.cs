@@ -1,4 +1,5 @@
 using System.Data;
+using System.Diagnostics;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -7,6 +8,9 @@ namespace Ecom.Analytics.Stats.Blocks;
 /// <summary>Rebuilds the blocks of the days that the triggers have marked as stale.</summary>
 internal sealed class BlockWriter(NpgsqlDataSource database)
 {
+    // Small days share a transaction, but an erasure waits for its lock.
+    private static readonly TimeSpan _maxTransaction = TimeSpan.FromMilliseconds(200);
+
     /// <summary>Deletes the blocks that the open transaction has made stale, including any being written.</summary>
     public static Task DeleteChangedAsync(NpgsqlConnection connection, CancellationToken cancellation)
     {
@@ -37,27 +41,46 @@ internal sealed class BlockWriter(NpgsqlDataSource database)
         {
             var source = BlockSource.All.Single(one => one.Name == days.Key);
             BlockColumn[] columns = [.. source.Columns.Select(name => new BlockColumn(name))];
-            foreach (var day in days)
+            for (var waiting = new Queue<DateOnly>(days); waiting.Count > 0;)
             {
-                await RebuildAsync(source, columns, day, cancellation);
+                await RebuildAsync(source, columns, waiting, cancellation);
             }
         }
     }
 
     // The marks and the rows come from one snapshot. A change that it does not see therefore keeps its mark.
     private async Task RebuildAsync(
-        BlockSource source, BlockColumn[] columns, DateOnly day, CancellationToken cancellation)
+        BlockSource source, BlockColumn[] columns, Queue<DateOnly> waiting, CancellationToken cancellation)
     {
-        const string Delete = $"""
+        const string Begin = $"""
             lock table blocks in row exclusive mode;
-            delete from stale_days where source = @source and day = @day;
-            select {Planner.OnePlan}, set_config('synchronous_commit', 'off', true);
-            delete from blocks where source = @source and day = @day
+            select {Planner.OnePlan}, set_config('synchronous_commit', 'off', true)
             """;
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var transaction =
-            await connection.BeginTransactionAsync(IsolationLevel.RepeatableRead, cancellation);
-        await connection.ExecuteAsync(Delete, new { source = source.Name, day }, cancellation);
+        const string Unmark = "delete from stale_days where source = @Name and day = any(@done)";
+
+        await using var connection = await database.OpenTransactionAsync(
+            cancellation, IsolationLevel.RepeatableRead, Begin);
+        var (done, started) = (new List<DateOnly>(), Stopwatch.GetTimestamp());
+        do
+        {
+            done.Add(waiting.Dequeue());
+            await ReplaceAsync(connection, source, columns, done[^1], cancellation);
+        }
+        while (waiting.Count > 0 && Stopwatch.GetElapsedTime(started) < _maxTransaction);
+
+        await connection.ExecuteAsync(Unmark, new { source.Name, done = done.ToArray() }, cancellation);
+        await connection.CommitAsync(cancellation);
+    }
+
+    private static async Task ReplaceAsync(
+        NpgsqlConnection connection,
+        BlockSource source,
+        BlockColumn[] columns,
+        DateOnly day,
+        CancellationToken cancellation)
+    {
+        await connection.ExecuteAsync(
+            "delete from blocks where source = @Name and day = @day", new { source.Name, day }, cancellation);
 
         List<Dictionary<string, object>> blocks = [];
         await new BlockReader(connection, source, columns, Pack).ReadRowsAsync(day, cancellation);
@@ -68,8 +91,6 @@ internal sealed class BlockWriter(NpgsqlDataSource database)
                 block,
                 cancellation);
         }
-
-        await transaction.CommitAsync(cancellation);
 
         void Pack(DateOnly _, int count) =>
             blocks.Add(new(columns.ToDictionary(column => column.Name, object (column) => column.Pack(count)))
