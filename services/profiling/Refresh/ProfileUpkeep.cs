@@ -31,7 +31,10 @@ internal sealed class ProfileUpkeep(
     public async Task<ImportState> RunAsync(CancellationToken cancellation)
     {
         var (import, now) = (await ReadImportStateAsync(cancellation), clock.GetUtcNow());
-        if (import != ImportState.Arriving && now - _agedAt >= options.Value.AgingInterval)
+
+        // An import moves the newest day. If that were noticed later, its profiles would be built twice.
+        if (import == ImportState.Ended
+            || (import != ImportState.Arriving && now - _agedAt >= options.Value.AgingInterval))
         {
             await customers.MarkAgedAsync(cancellation);
             _agedAt = now;
