@@ -67,13 +67,21 @@ internal sealed class RolloutVisitorStore(NpgsqlDataSource database, ErasedIds e
     }
 
     /// <summary>Updates the totals of the running rollout, and deletes a batch of the visitors of ended ones.</summary>
+    /// <remarks>Equal totals are not written, because the change would wake this job again.</remarks>
     public Task CountAsync(CancellationToken cancellation) => database.ExecuteAsync(
         """
-        update rollouts set (visitors, clicked, previous_visitors, previous_clicked) = (
-            select count(*) filter (where is_new_version), count(*) filter (where is_new_version and v.clicked),
-                   count(*) filter (where not is_new_version), count(*) filter (where not is_new_version and v.clicked)
-            from rollout_visitors v where rollout = number)
-        where ended_at is null and state = 'running';
+        with counted (rollout, seen, clicks, previous_seen, previous_clicks) as (
+            select number, totals.* from rollouts, lateral (
+                select count(*) filter (where is_new_version), count(*) filter (where is_new_version and v.clicked),
+                    count(*) filter (where not is_new_version), count(*) filter (where not is_new_version and v.clicked)
+                from rollout_visitors v where rollout = number) totals
+            where ended_at is null and state = 'running')
+        update rollouts
+        set (visitors, clicked, previous_visitors, previous_clicked) = (seen, clicks, previous_seen, previous_clicks)
+        from counted
+        where number = rollout and ended_at is null and state = 'running'
+            and (visitors, clicked, previous_visitors, previous_clicked)
+                is distinct from (seen, clicks, previous_seen, previous_clicks);
         delete from rollout_visitors where ctid = any(array(
             select ctid from rollout_visitors
             where rollout < coalesce(

@@ -6,6 +6,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Models;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Refresh;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using StackExchange.Redis;
@@ -62,6 +63,22 @@ public sealed class RolloutTests : IAsyncLifetime
         var ended = await WaitForAsync("4/1 completed", "3/1 superseded", "2/1 rolled-back");
         Assert.StartsWith("There was too little traffic to tell: 0 of", ended[0].Verdict, StringComparison.Ordinal);
         await _shop.QueryAsync("", response => response.Model!.Version == 4);
+    }
+
+    [Fact]
+    public async Task Counting_the_same_visitors_again_writes_nothing_that_would_wake_the_jobs()
+    {
+        const string Version = "select xmin::text from rollouts";
+        await AddTrafficAsync();
+        await PromoteAsync(2);
+        await WaitForCandidateAsync(2);
+        await _shop.SettleAsync();
+        await using var connection = await _shop.ConnectAsync();
+        var before = await connection.ExecuteScalarAsync<string>(Version, null, default);
+
+        await JobCycle.RunAsync<RolloutJob>(_shop.Service);
+
+        Assert.Equal(before, await connection.ExecuteScalarAsync<string>(Version, null, default));
     }
 
     [Fact]
