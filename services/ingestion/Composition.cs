@@ -1,8 +1,4 @@
 using Ecom.Api;
-using Ecom.Contracts.Catalogue;
-using Ecom.Contracts.Customers;
-using Ecom.Contracts.Orders;
-using Ecom.Contracts.Payments;
 using Ecom.Hosting;
 using Ecom.Hosting.Settings;
 using Ecom.Ingestion.Cleaning;
@@ -53,14 +49,6 @@ internal static class Composition
         builder.Services.AddHostedService<ShopFileWatch>();
         builder.Services.AddSingleton<FirstChoiceStore>().AddHostedService<FirstChoiceJob>();
         builder.AddMessaging(typeof(Composition).Assembly);
-        builder.Services.AddOptions<MessagingOptions>().Configure<IOptions<IngestionOptions>>((messaging, ingestion) =>
-        {
-            messaging.Bundled =
-                [typeof(OrderPlaced), typeof(PaymentAttempted), typeof(CustomerIdentified), typeof(ProductChanged)];
-
-            // Imports pause at half of the limit. Other senders do not, and must not fill the outbox.
-            messaging.MaxHeldMessages = ingestion.Value.MaxBacklog * 3L / 4;
-        });
         builder.Services.AddOptions<IngestionOptions>().BindSettings(IngestionOptions.Section)
             .Validate(
                 options => options.HasValidRetention,

@@ -2,8 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using Ecom.Messaging.Bundles;
-using Ecom.ServiceDefaults.Messaging.Bundles;
+using Ecom.Messaging.Pages;
 
 namespace Ecom.Messaging;
 
@@ -28,15 +27,15 @@ internal static class Envelopes
         return envelope.WrittenMemory;
     }
 
-    /// <summary>Wraps messages of one type as a <see cref="Bundle{T}"/>.</summary>
-    public static ReadOnlyMemory<byte> Wrap(Guid bundleId, IReadOnlyList<OutboxRow> rows, DateTimeOffset now)
+    /// <summary>Wraps messages as a <see cref="Page"/>.</summary>
+    public static ReadOnlyMemory<byte> Wrap(Guid pageId, IReadOnlyList<OutboxRow> rows, DateTimeOffset now)
     {
-        var envelope = Open(
-            bundleId, BundleRoute.GetTypeName(rows[0].Exchange), rows.Sum(row => row.Body.Length + 64), now);
-        Encoding.UTF8.GetBytes($$"""{"exchange":"{{rows[0].Exchange}}","items":[""", envelope);
+        var envelope = Open(pageId, GetExchange(typeof(Page)), rows.Sum(row => row.Body.Length + 128), now);
+        envelope.Write("""{"items":["""u8);
         foreach (var (at, row) in rows.Index())
         {
-            Encoding.UTF8.GetBytes($$"""{"messageId":"{{row.MessageId}}","message":""", envelope);
+            Encoding.UTF8.GetBytes(
+                $$"""{"messageId":"{{row.MessageId}}","exchange":"{{row.Exchange}}","message":""", envelope);
             envelope.Write(row.Body);
             envelope.Write(at < rows.Count - 1 ? "},"u8 : "}"u8);
         }
@@ -45,17 +44,23 @@ internal static class Envelopes
         return envelope.WrittenMemory;
     }
 
-    /// <summary>Reads the bundle in an envelope. Returns null if there is none.</summary>
-    public static Bundle<object>? ReadBundle(ReadOnlyMemory<byte> envelope)
+    /// <summary>Reads the page in an envelope. Returns null if there is none.</summary>
+    public static Page? ReadPage(ReadOnlyMemory<byte> envelope) =>
+        Read<Page>(envelope, GetExchange(typeof(Page))) is { Items: not null } page
+        && page.Items.All(item => item is { Exchange: not null, Message.ValueKind: not JsonValueKind.Undefined })
+            ? page
+            : null;
+
+    /// <summary>Reads the message in an envelope. Returns null unless the name of its type starts as given.</summary>
+    public static T? Read<T>(ReadOnlyMemory<byte> envelope, string type)
+        where T : class
     {
         try
         {
-            var read = JsonSerializer.Deserialize<BundleEnvelope>(envelope.Span, JsonSerializerOptions.Web);
-            return read is { MessageType: [var type], Message: { Exchange: not null, Items: not null } bundle }
-                && type == $"urn:message:{BundleRoute.GetTypeName(bundle.Exchange)}"
-                && bundle.Items.All(item => item is { Message.ValueKind: not JsonValueKind.Undefined })
-                    ? bundle
-                    : null;
+            var read = JsonSerializer.Deserialize<Envelope<T>>(envelope.Span, JsonSerializerOptions.Web);
+            return read?.MessageType is [{ } name] && name.StartsWith($"urn:message:{type}", StringComparison.Ordinal)
+                ? read.Message
+                : null;
         }
         catch (JsonException)
         {
@@ -76,5 +81,5 @@ internal static class Envelopes
         return envelope;
     }
 
-    private sealed record BundleEnvelope(string[]? MessageType, Bundle<object>? Message);
+    private sealed record Envelope<T>(string?[]? MessageType, T? Message);
 }

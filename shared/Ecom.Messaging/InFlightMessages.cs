@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Ecom.Messaging.Bundles;
+using Ecom.Messaging.Pages;
 using MassTransit;
 using MassTransit.Configuration;
 
@@ -12,14 +12,14 @@ internal sealed class InFlightMessages
 {
     private readonly ConcurrentDictionary<string, int> _held = [];
 
-    /// <summary>Returns the number of in-flight messages of a queue, counting each message in a bundle.</summary>
+    /// <summary>Returns the number of in-flight messages of a queue, counting each message in a page.</summary>
     public int Count(string queue) => _held.GetValueOrDefault(queue);
 
     /// <summary>Counts the deliveries of a queue, and reports the end of each.</summary>
     public void AddTo(IReceiveEndpointConfigurator endpoint, string queue, Action finished) =>
         endpoint.AddPrePipeSpecification(new InlineFilterPipeSpecification<ConsumeContext>(async (delivery, next) =>
         {
-            var size = delivery.ReceiveContext.TransportHeaders.Get<int>(BundleRoute.SizeHeader) ?? 1;
+            var size = delivery.ReceiveContext.TransportHeaders.Get<int>(PageRoutes.SizeHeader) ?? 1;
             Add(queue, size);
             try
             {

@@ -1,3 +1,4 @@
+using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Storage.Postgres;
@@ -9,7 +10,7 @@ using Npgsql;
 namespace Ecom.Messaging;
 
 /// <summary>Asks a service which messages it lacks after a restore.</summary>
-/// <param name="Queue">One of the service's queues.</param>
+/// <param name="Queue">The name of a consumer. A service that has no such consumer lacks nothing.</param>
 /// <param name="Messages">When each message was published, by its id.</param>
 public sealed record MissingMessagesRequest(string Queue, Dictionary<Guid, DateTimeOffset> Messages)
 {
@@ -30,7 +31,11 @@ internal static class InboxEndpoints
         .RequireScope(Scopes.Service).ExcludeFromDescription();
 
     private static async Task<IResult> FindMissingAsync(
-        MissingMessagesRequest request, NpgsqlDataSource database, HttpContext context)
+        MissingMessagesRequest request,
+        NpgsqlDataSource database,
+        Subscriptions subscriptions,
+        ServiceIdentity identity,
+        HttpContext context)
     {
         // An inbox deletes its oldest rows first, except those of parked messages, and keeps every row for at least a
         // day. It cannot tell whether an older message was processed.
@@ -56,7 +61,8 @@ internal static class InboxEndpoints
 
         var ids = request.Messages.Keys.ToArray();
         var times = request.Messages.Values.Select(time => time.UtcDateTime).ToArray();
-        return Results.Ok(context.RequestServices.GetService<RecoversFromLog>() is null
+        var isConsumed = subscriptions.GetNames(identity.Name).Contains(request.Queue);
+        return Results.Ok(isConsumed && context.RequestServices.GetService<RecoversFromLog>() is null
             ? await database.QueryAsync<Guid>(Sql, new { request.Queue, ids, times }, context.RequestAborted)
             : []);
     }

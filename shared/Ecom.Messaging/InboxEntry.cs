@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Dapper;
 using Ecom.Storage.Postgres;
 using MassTransit;
@@ -6,19 +7,26 @@ using Npgsql;
 namespace Ecom.Messaging;
 
 /// <summary>Marks a message as processed. The row is written in the same transaction as the message's effect.</summary>
-/// <param name="Endpoint">Queue that the message came from.</param>
+/// <param name="Endpoint">The consumer, as <see cref="QueueNames.GetConsumer"/> names it.</param>
 /// <param name="MessageId">Id of the message.</param>
 public sealed record InboxEntry(string Endpoint, Guid MessageId)
 {
+    private static readonly ConcurrentDictionary<(Uri Queue, Type Message), string> _names = [];
+
     /// <summary>Creates the entry for the message being consumed.</summary>
     /// <exception cref="UnusableMessageException">The message carries no id, so it could not be distinguished from its
     /// own redelivery.</exception>
-    public static InboxEntry From(ConsumeContext context) =>
+    public static InboxEntry From<T>(ConsumeContext<T> context)
+        where T : class =>
         From(context, context.MessageId ?? throw new UnusableMessageException("The message has no message id."));
 
     /// <summary>Creates the entry for a message that is deduplicated by an id from its content.</summary>
-    public static InboxEntry From(ConsumeContext context, Guid id) =>
-        new(context.ReceiveContext.InputAddress.Segments[^1], id);
+    public static InboxEntry From<T>(ConsumeContext<T> context, Guid id)
+        where T : class => new(
+        _names.GetOrAdd(
+            (context.ReceiveContext.InputAddress, typeof(T)),
+            key => QueueNames.GetConsumer(QueueNames.GetService(key.Queue.Segments[^1]), key.Message.Name)),
+        id);
 
     /// <summary>
     /// Records the message in the connection's open transaction. A concurrent delivery of the same message blocks here

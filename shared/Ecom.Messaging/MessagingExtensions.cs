@@ -3,8 +3,8 @@ using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Jobs;
 using Ecom.Hosting.Settings;
-using Ecom.Messaging.Bundles;
 using Ecom.Messaging.Failures;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Jobs;
 using Ecom.Storage.Retention;
 using MassTransit;
@@ -18,20 +18,16 @@ namespace Ecom.Messaging;
 /// <summary>Configures MassTransit on RabbitMQ for all services.</summary>
 public static class MessagingExtensions
 {
-    // The number of messages that are fetched ahead on each queue.
-    private const ushort Prefetch = 16;
+    // Enough single messages to fill the batches of consumers.
+    private const int LiveConcurrency = 256;
 
-    // The number of messages that are handled concurrently by a consumer that writes in batches. Consumers of payments
-    // take four times as many.
-    private const int ConcurrentBatchedMessages = 64;
-
-    // The number of messages that are handled concurrently on each queue.
-    private const int ConcurrentMessages = 8;
+    // The next page is fetched while one is applied.
+    private const int HistoryPrefetch = 2;
 
     /// <summary>
-    /// Adds every consumer in the assembly, each with its own quorum queue <c>service-message</c>. A failed message is
-    /// retried in memory, then with growing delays, and is then parked in the table <c>parked_messages</c>, which
-    /// <c>/v1/errors</c> lists. An <see cref="UnusableMessageException"/> parks it immediately. Call AddPostgres first.
+    /// Adds every consumer in the assembly to the service's two quorum queues. A failed message is retried in memory,
+    /// then with growing delays, and is then parked in the table <c>parked_messages</c>, which <c>/v1/errors</c> lists.
+    /// An <see cref="UnusableMessageException"/> parks it immediately. Call AddPostgres first.
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="consumers">Assembly with the consumers.</param>
@@ -64,7 +60,7 @@ public static class MessagingExtensions
         builder.Services.AddSingleton<Broker>();
         builder.Services.AddSingleton<BrokerWait>();
         builder.Services.AddSingleton<InFlightMessages>();
-        builder.Services.AddSingleton<Unbundling>();
+        builder.Services.AddSingleton(new Subscriptions(types)).AddSingleton<Topology>().AddSingleton<PageReader>();
 
         // These start before the bus.
         builder.Services.AddHostedService<Parking>();
@@ -72,11 +68,11 @@ public static class MessagingExtensions
         builder.Services.AddMassTransit(bus => AddConsumers(bus, types));
         if (types.Length > 0)
         {
-            builder.Services.AddHostedService<BusStartupWait>();
+            builder.Services.AddHostedService<BusStartupWait>().AddHostedService<OldQueueDrain>();
         }
 
         builder.Services.AddSingleton(services => GetQueues(types, services.GetRequiredService<ServiceIdentity>()));
-        builder.Services.AddSingleton<SubscriberGate>().AddSingleton<BulkPacer>();
+        builder.Services.AddSingleton<SubscriberGate>();
         builder.Services.AddSingleton<FailureQueues>();
         builder.Services.AddSingleton<FailedMessages>();
         builder.Services.AddSingleton<LateFailures>();
@@ -100,10 +96,6 @@ public static class MessagingExtensions
         BrokerAddress.Parse(configuration.GetConnectionString("RabbitMq")
             ?? throw new InvalidOperationException("ConnectionStrings:RabbitMq is not configured."));
 
-    /// <summary>Names the queues of a service: <c>feature-store-order-placed</c>.</summary>
-    internal static IEndpointNameFormatter QueueNames(ServiceIdentity identity) =>
-        new KebabCaseEndpointNameFormatter(prefix: identity.Name, includeNamespace: false);
-
     private static void AddConsumers(IBusRegistrationConfigurator bus, Type[] types)
     {
         bus.DisableUsageTelemetry();
@@ -112,7 +104,6 @@ public static class MessagingExtensions
             bus.AddConsumer(type);
         }
 
-        bus.AddConfigureEndpointsCallback((context, name, endpoint) => Configure(endpoint, name, types, context));
         bus.UsingRabbitMq((context, broker) =>
         {
             broker.AddDeserializer(new EnvelopeReader(), isDefault: true);
@@ -124,44 +115,43 @@ public static class MessagingExtensions
                 factory.RequestedHeartbeat = BrokerAddress.Heartbeat;
                 return wait.UntilListeningAsync(address);
             });
-            broker.ConfigureEndpoints(context, QueueNames(context.GetRequiredService<ServiceIdentity>()));
+            foreach (var name in context.GetRequiredService<ConsumerQueues>().Names)
+            {
+                broker.ReceiveEndpoint(name, queue => Configure(queue, name, context));
+            }
         });
     }
 
     private static void Configure(
-        IReceiveEndpointConfigurator endpoint, string name, Type[] types, IServiceProvider services)
+        IRabbitMqReceiveEndpointConfigurator queue, string name, IBusRegistrationContext services)
     {
-        var identity = services.GetRequiredService<ServiceIdentity>();
-        var consumer = types.FirstOrDefault(type => GetQueueName(type, identity) == name);
-        var batched = consumer?.GetCustomAttribute<BatchedAttribute>();
-        var options = services.GetRequiredService<IOptions<MessagingOptions>>().Value;
-        var concurrent = ConcurrentBatchedMessages * batched?.ConcurrencyFactor ?? ConcurrentMessages;
-        endpoint.ConcurrentMessageLimit = concurrent;
-        endpoint.PrefetchCount = batched is null ? Prefetch : Math.Max(concurrent, Prefetch);
-        endpoint.UseMessageRetry(retry =>
+        var isLive = name == QueueNames.GetLive(services.GetRequiredService<ServiceIdentity>().Name);
+        (queue.ConcurrentMessageLimit, queue.PrefetchCount) =
+            isLive ? (LiveConcurrency, LiveConcurrency) : (1, HistoryPrefetch);
+        (queue.BindQueue, queue.ConfigureConsumeTopology) = (false, false);
+        queue.ConfigureChannel(channel => channel.UseFilter(services.GetRequiredService<Topology>()));
+        queue.UseMessageRetry(retry =>
         {
             retry.Ignore<UnusableMessageException>();
-            retry.Intervals([.. options.Retries]);
+            retry.Intervals([.. services.GetRequiredService<IOptions<MessagingOptions>>().Value.Retries]);
         });
-        endpoint.UseFailedMessages(services.GetRequiredService<FailedMessages>());
+        queue.UseFailedMessages(services.GetRequiredService<FailedMessages>());
         services.GetRequiredService<InFlightMessages>()
-            .AddTo(endpoint, name, services.GetRequiredService<JobWaker>().NotifyWritten);
-        if (batched is { InBundles: true })
-        {
-            services.GetRequiredService<Unbundling>().AddTo(endpoint, name, consumer!);
-        }
+            .AddTo(queue, name, services.GetRequiredService<JobWaker>().NotifyWritten);
 
-        if (endpoint is IRabbitMqReceiveEndpointConfigurator queue)
+        var consumers = services.GetRequiredService<Subscriptions>().Create();
+        var pages = services.GetRequiredService<PageReader>();
+        queue.Handler<Page>(page => pages.ConsumeAsync(page, name, consumers));
+        if (isLive)
         {
-            queue.BindQueue = false;
-            queue.ConfigureChannel(channel => channel.UseFilter(new ConsumerQueueFilter(name)));
+            services.GetService<IConfigureReceiveEndpoint>()?.Configure(name, queue);
+            foreach (var consumer in consumers.Values)
+            {
+                consumer.AddTo(queue, services);
+            }
         }
     }
 
-    private static ConsumerQueues GetQueues(IEnumerable<Type> types, ServiceIdentity identity) =>
-        new([.. types.Select(type => GetQueueName(type, identity)).Order(StringComparer.Ordinal)]);
-
-    private static string GetQueueName(Type consumer, ServiceIdentity identity) =>
-        (string)typeof(IEndpointNameFormatter).GetMethod(nameof(IEndpointNameFormatter.Consumer))!
-            .MakeGenericMethod(consumer).Invoke(QueueNames(identity), null)!;
+    private static ConsumerQueues GetQueues(Type[] consumers, ServiceIdentity identity) =>
+        new(consumers is [] ? [] : [QueueNames.GetLive(identity.Name), QueueNames.GetHistory(identity.Name)]);
 }

@@ -14,7 +14,7 @@ public sealed class MessagingOptions
     /// </summary>
     public IReadOnlyList<string> Subscribers { get; set; } = [];
 
-    /// <summary>The number of workers that publish from the outbox, each 256 messages at a time.</summary>
+    /// <summary>The number of workers that publish live messages, each 256 messages at a time.</summary>
     [Range(1, 8)]
     public int RelayWorkers { get; init; } = 2;
 
@@ -35,17 +35,6 @@ public sealed class MessagingOptions
     /// min, 10 min, 1 h.
     /// </summary>
     public IReadOnlyList<TimeSpan>? LaterRetryDelays { get; set; }
-
-    /// <summary>
-    /// The types that are also published in bundles when many are waiting, for consumers with
-    /// <see cref="BatchedAttribute.InBundles"/>. Set in code; empty by default.
-    /// </summary>
-    public IReadOnlyCollection<Type> Bundled { get; set; } = [];
-
-    /// <summary>
-    /// The size of the outbox from which bulk messages are no longer held back. Set in code; unlimited by default.
-    /// </summary>
-    public long MaxHeldMessages { get; set; } = long.MaxValue;
 
     // Configuration binding appends to a list's default instead of replacing it, so the settings default to null.
     internal IReadOnlyList<TimeSpan> Retries => RetryDelays ??

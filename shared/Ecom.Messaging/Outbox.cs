@@ -84,7 +84,7 @@ public sealed class Outbox(NpgsqlDataSource database)
     internal async Task WaitForRowsAsync(CancellationToken cancellation) =>
         await _signal.Reader.ReadAsync(cancellation);
 
-    /// <summary>Notes that the relay has published bulk messages, or is holding them back on purpose.</summary>
+    /// <summary>Notes that the relay has published bulk messages.</summary>
     internal void NoteBulkRelayed() => Volatile.Write(ref _bulkRelayedAt, Stopwatch.GetTimestamp());
 
     /// <summary>Returns the number of pending rows and the age of the oldest.</summary>
@@ -143,6 +143,6 @@ public sealed record OutboxBacklog
     /// <summary>The age of the oldest message in seconds, or 0 if the outbox is empty.</summary>
     public required double OldestSeconds { get; init; }
 
-    /// <summary>Like <see cref="OldestSeconds"/>, but without the time for which bulk messages are held back.</summary>
+    /// <summary>Like <see cref="OldestSeconds"/>, but bulk messages count only while none is published.</summary>
     public required double OverdueSeconds { get; init; }
 }

@@ -19,7 +19,7 @@ public sealed class OutboxMonitor(Outbox outbox, ILogger<OutboxMonitor> logger)
     private static readonly Gauge<double> _oldestAge = _meter.CreateGauge<double>(
         "ecom.outbox.oldest_age",
         "s",
-        "The age of the oldest message in the outbox that is not held back, in seconds.");
+        "The age of the oldest message in the outbox, in seconds. An import counts only while it does not move.");
 
     private long _rows;
 

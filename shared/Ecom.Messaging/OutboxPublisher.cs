@@ -1,23 +1,16 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Ecom.Messaging.Bundles;
-using Ecom.ServiceDefaults.Messaging.Bundles;
+using Ecom.Messaging.Pages;
 using RabbitMQ.Client;
 
 namespace Ecom.Messaging;
 
-/// <summary>
-/// Publishes outbox rows on a dedicated channel and waits for the broker's confirms. Runs of rows with the same type
-/// and trace are also published as a bundle, which <see cref="BundleRoute"/> delivers to queues instead of the
-/// individual messages.
-/// </summary>
+/// <summary>Publishes outbox rows on a dedicated channel, alone or in pages, and waits for the confirms.</summary>
 internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
 {
     private const string ContentType = "application/vnd.masstransit+json";
     private const string TraceHeader = "MT-Activity-Id";
-    private const int MinBundleSize = 4;
-    private const int MaxBundleSize = 100;
-    private const int FullBundleBytes = 256_000;
+    private const int MinLivePage = 4;
     private static readonly ActivitySource _source = new("Ecom.Messaging");
     private readonly HashSet<string> _declared = [];
 
@@ -27,17 +20,16 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
     /// Publishes rows and waits until all are confirmed. Rows may have been published even if this fails.
     /// </summary>
     /// <param name="rows">The rows to publish.</param>
-    /// <param name="bundled">Exchanges of the types that may be bundled.</param>
     /// <param name="now">The sent time for the envelopes.</param>
     /// <param name="cancellation">Cancels the wait for confirms.</param>
-    public async Task PublishAsync(
-        IReadOnlyList<OutboxRow> rows, IReadOnlySet<string> bundled, DateTimeOffset now, CancellationToken cancellation)
+    public async Task PublishAsync(IReadOnlyList<OutboxRow> rows, DateTimeOffset now, CancellationToken cancellation)
     {
-        var deliveries = Deliveries(rows, bundled);
-        var exchanges = rows.Select(row => row.Exchange)
-            .Concat(deliveries.Where(delivery => delivery.Length > 1)
-                .Select(delivery => BundleRoute.GetExchange(delivery[0].Exchange)));
-        foreach (var exchange in exchanges.Where(exchange => !_declared.Contains(exchange)))
+        if (!_declared.Contains(PageRoutes.GetExchange(rows[0].IsBulk)))
+        {
+            _declared.Add(await PageRoutes.DeclareAsync(channel, rows[0].IsBulk, cancellation));
+        }
+
+        foreach (var exchange in rows.Select(row => row.Exchange).Where(exchange => !_declared.Contains(exchange)))
         {
             // Declared the same way as by MassTransit, because a message type without consumers has no exchange yet.
             await channel.ExchangeDeclareAsync(
@@ -45,44 +37,43 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
             _declared.Add(exchange);
         }
 
-        await Task.WhenAll(deliveries.Select(delivery =>
-            delivery is [var row] ? PublishAsync(row, now, cancellation) : PublishAsync(delivery, now, cancellation)));
+        await Task.WhenAll(Divide(rows).Select(some =>
+            IsPage(some) ? PublishAsync(some, now, cancellation) : PublishAsync(some[0], now, cancellation)));
     }
 
-    /// <summary>Sends one message from a bundle to a queue and waits for the broker's confirm.</summary>
-    public async Task SendAsync(
-        string queue, string exchange, BundleItem item, DateTimeOffset now, CancellationToken cancellation)
+    /// <summary>Sends one message from a page to a queue and waits for the broker's confirm.</summary>
+    public async Task SendAsync(string queue, PageItem item, DateTimeOffset now, CancellationToken cancellation)
     {
-        var envelope = Envelopes.Wrap(item.MessageId, exchange, JsonMarshal.GetRawUtf8Value(item.Message), now);
+        var envelope = Envelopes.Wrap(item.MessageId, item.Exchange, JsonMarshal.GetRawUtf8Value(item.Message), now);
         var properties = CreateProperties(item.MessageId, Activity.Current);
         await channel.BasicPublishAsync(string.Empty, queue, mandatory: true, properties, envelope, cancellation);
     }
 
     /// <summary>
-    /// Groups rows into bundles and single deliveries. Only consecutive rows of a type are bundled, which preserves
-    /// their order.
+    /// Divides rows into pages and single messages, and keeps their order. A live page has only rows of one trace.
     /// </summary>
-    internal static OutboxRow[][] Deliveries(IReadOnlyList<OutboxRow> rows, IReadOnlySet<string> bundled)
+    internal static IEnumerable<OutboxRow[]> Divide(IEnumerable<OutboxRow> rows)
     {
-        var runs = new List<List<OutboxRow>>();
-        var open = new Dictionary<string, List<OutboxRow>>();
+        var (runs, bytes) = (new List<List<OutboxRow>>(), 0);
         foreach (var row in rows)
         {
-            if (!open.Remove(row.Exchange, out var run) || run[0].TraceParent != row.TraceParent)
+            if (runs is not [.., [var first, ..]] || bytes >= Page.FullBytes
+                || !PageRoutes.IsPaged(first.Exchange) || !PageRoutes.IsPaged(row.Exchange)
+                || (!row.IsBulk && first.TraceParent != row.TraceParent))
             {
-                runs.Add(run = []);
+                runs.Add([]);
+                bytes = 0;
             }
 
-            run.Add(row);
-            if (bundled.Contains(row.Exchange) && run.Count < MaxBundleSize
-                && run.Sum(one => one.Body.Length) < FullBundleBytes)
-            {
-                open[row.Exchange] = run;
-            }
+            runs[^1].Add(row);
+            bytes += row.Body.Length;
         }
 
-        return [.. runs.SelectMany(run => run.Chunk(run.Count >= MinBundleSize ? run.Count : 1))];
+        return runs.SelectMany(run => run.Chunk(IsPage(run) ? run.Count : 1));
     }
+
+    private static bool IsPage(IReadOnlyList<OutboxRow> rows) =>
+        rows.Count >= MinLivePage || (rows[0].IsBulk && PageRoutes.IsPaged(rows[0].Exchange));
 
     private async Task PublishAsync(OutboxRow row, DateTimeOffset now, CancellationToken cancellation)
     {
@@ -91,26 +82,27 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
         await PublishSingleAsync(row, string.Empty, span, now, cancellation);
     }
 
-    private async Task PublishAsync(OutboxRow[] bundle, DateTimeOffset now, CancellationToken cancellation)
+    private async Task PublishAsync(OutboxRow[] page, DateTimeOffset now, CancellationToken cancellation)
     {
-        using var span = StartSpan(bundle[0]);
-        span?.SetTag("messaging.batch.message_count", bundle.Length);
-
-        // The bundle is published last, so that a queue that is switching to bundles misses nothing.
+        using var span = StartSpan(Array.Find(page, row => row.TraceParent is not null) ?? page[0]);
+        span?.SetTag("messaging.batch.message_count", page.Length);
         var id = Guid.CreateVersion7(now);
         var properties = CreateProperties(id, span);
-        (properties.Headers ??= new Dictionary<string, object?>())[BundleRoute.SizeHeader] = bundle.Length;
-        properties.Headers[BundleRoute.BulkHeader] = bundle[0].IsBulk ? 1 : 0;
+        properties.Headers = new Dictionary<string, object?>(
+            [.. PageRoutes.GetHeaders(page.Select(row => row.Exchange)), .. properties.Headers?.AsEnumerable() ?? []])
+        {
+            [PageRoutes.SizeHeader] = page.Length,
+        };
         await Task.WhenAll(
         [
-            .. bundle.Select(row => PublishSingleAsync(row, BundleRoute.Bundled, span, now, cancellation)),
             channel.BasicPublishAsync(
-                BundleRoute.GetExchange(bundle[0].Exchange),
+                PageRoutes.GetExchange(page[0].IsBulk),
                 string.Empty,
                 mandatory: false,
                 properties,
-                Envelopes.Wrap(id, bundle, now),
+                Envelopes.Wrap(id, page, now),
                 cancellation).AsTask(),
+            .. page.Select(row => PublishSingleAsync(row, PageRoutes.InPage, span, now, cancellation)),
         ]);
     }
 

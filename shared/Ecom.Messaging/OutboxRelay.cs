@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Globalization;
 using System.Numerics;
 using System.Threading.Channels;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -17,14 +18,14 @@ namespace Ecom.Messaging;
 /// </summary>
 /// <remarks>
 /// Each worker has its own channel and one unconfirmed batch. Workers and replicas skip each other's rows. One worker
-/// waits for live rows and starts others while more than one batch is pending. Bulk rows have workers of their own.
+/// waits for live rows and starts others while more than one batch is pending. Bulk rows have one worker of their
+/// own, and replicas take turns with them, so that the history keeps its order.
 /// </remarks>
 internal sealed partial class OutboxRelay(
     NpgsqlDataSource database,
     Outbox outbox,
     Broker broker,
     SubscriberGate gate,
-    BulkPacer pacer,
     IOptions<MessagingOptions> options,
     TimeProvider clock,
     ILogger<OutboxRelay> logger) : BackgroundService
@@ -49,13 +50,13 @@ internal sealed partial class OutboxRelay(
     /// </remarks>
     internal const string ClaimSettings = $"select set_config('synchronous_commit', 'off', true), {Planner.OnePlan}";
 
+    private const string TakeTurn = "pg_advisory_xact_lock(hashtext('history ' || current_schema()))";
     private const string HasBulk = $"select coalesce(max(position), 0) >= {Outbox.BulkOffset} from outbox";
     private static readonly long _firstBulk = long.Parse(Outbox.BulkOffset, CultureInfo.InvariantCulture);
     private static readonly Meter _meter = new("Ecom.Messaging");
     private static readonly Counter<long> _published =
         _meter.CreateCounter<long>("ecom.outbox.published", "{message}", "Messages published from the outbox.");
 
-    private readonly HashSet<string> _bundled = [.. options.Value.Bundled.Select(Envelopes.GetExchange)];
     private readonly BatchLimit _limit = new();
 
     private readonly Channel<bool> _bulkSeen = Channel.CreateBounded<bool>(
@@ -135,7 +136,7 @@ internal sealed partial class OutboxRelay(
     }
 
     private Task DrainAsync(bool isBulk, CancellationToken cancellation) =>
-        Task.WhenAll(Enumerable.Range(1, options.Value.RelayWorkers).Select(async _ =>
+        Task.WhenAll(Enumerable.Range(1, isBulk ? 1 : options.Value.RelayWorkers).Select(async _ =>
         {
             await using var publisher = new OutboxPublisher(await broker.OpenChannelAsync(cancellation));
             for (var isFull = true; gate.IsOpen && isFull;)
@@ -145,14 +146,13 @@ internal sealed partial class OutboxRelay(
                 if (isBulk && rows.Count > 0)
                 {
                     outbox.NoteBulkRelayed();
-                    await pacer.WaitAsync(rows, cancellation);
                 }
             }
         }));
 
     private async Task<Batch> BeginBatchAsync(OutboxPublisher publisher, bool isBulk, CancellationToken cancellation)
     {
-        var limit = _limit.Rows;
+        var limit = isBulk ? _limit.Rows * Page.MaxItems / BatchLimit.MaxRows : _limit.Rows;
 
         // Disposing the connection rolls back an uncommitted transaction.
         var connection = await database.OpenTransactionAsync(cancellation);
@@ -186,7 +186,7 @@ internal sealed partial class OutboxRelay(
         var startedAt = clock.GetTimestamp();
         try
         {
-            await publisher.PublishAsync(rows, _bundled, clock.GetUtcNow(), timeout.Token);
+            await publisher.PublishAsync(rows, clock.GetUtcNow(), timeout.Token);
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
@@ -201,12 +201,12 @@ internal sealed partial class OutboxRelay(
         _published.Add(rows.Count);
     }
 
-    // It also starts the bulk workers if they have rows to publish.
+    // It also starts the bulk worker if it has rows to publish.
     private async Task<IReadOnlyList<OutboxRow>> ClaimAsync(
         NpgsqlConnection connection, bool isBulk, int limit, CancellationToken cancellation)
     {
         await using var batch = new NpgsqlBatch(connection);
-        batch.Add(ClaimSettings);
+        batch.Add(isBulk ? $"{ClaimSettings}, {TakeTurn}" : ClaimSettings);
         batch.Add(
             Claim,
             new NpgsqlParameter<int> { TypedValue = limit },

@@ -61,13 +61,16 @@ internal sealed class QueueCheck(
         foreach (var name in queues.Names)
         {
             var queue = await broker.ReadQueueAsync(name, cancellation);
-            var errors = await broker.ReadQueueAsync(FailureQueues.GetErrorQueue(name), cancellation);
             lengths[name] = queue is { IsUnknown: true } ? UnknownCount : queue?.Messages ?? 0;
             data[name] = new
             {
                 messages = lengths[name] + held.Count(name),
                 consumers = queue?.Consumers ?? 0,
-                errors = parked.Get(name) + (errors?.Messages ?? 0),
+
+                // A failed message is retried and replayed through the live queue.
+                errors = name == failures.Live
+                    ? parked.Total + ((await broker.ReadQueueAsync(failures.Errors, cancellation))?.Messages ?? 0)
+                    : 0,
             };
             if (queue is { IsUnknown: true })
             {

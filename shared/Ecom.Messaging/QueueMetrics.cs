@@ -14,13 +14,13 @@ internal sealed class QueueMetrics
             "ecom.queue.messages",
             () => _lengths.Select(queue => Measure(queue.Key, queue.Value)),
             "{message}",
-            "Messages that wait in a queue or retry queue. A bundle counts as one, and prefetched messages don't "
+            "Messages that wait in a queue or retry queue. A page counts as one, and prefetched messages don't "
             + "count. Attributes: `messaging.destination.name`.");
         meter.CreateObservableGauge(
             "ecom.queue.in_flight",
             () => queues.Names.Select(queue => Measure(queue, held.Count(queue))),
             "{message}",
-            "Messages that this replica is handling, including each message of a bundle. Attributes: "
+            "Messages that this replica is handling, including each message of a page. Attributes: "
             + "`messaging.destination.name`.");
     }
 

@@ -75,12 +75,8 @@ internal static class StaleState
     // The services declare their queues again at start-up. Deleting a missing queue is harmless.
     private static async Task DeleteQueuesAsync(string address, CancellationToken cancellation)
     {
-        var consumed = ServiceDefinition.All.SelectMany(service => Subscribers.GetQueues(service.Name)).ToArray();
-        string[] queues =
-        [
-            .. consumed, .. consumed.Select(queue => $"{queue}_error"),
-            .. ServiceDefinition.All.SelectMany(service => _delays.Select(delay => $"{service.Name}_retry_{delay}")),
-        ];
+        string[] endings = ["-live", "-history", "_error", .. _delays.Select(delay => $"_retry_{delay}")];
+        var queues = ServiceDefinition.All.SelectMany(service => endings.Select(ending => service.Name + ending));
         await using var connection = await ConnectAsync(address, cancellation);
         await using var channel = await connection.CreateChannelAsync(cancellationToken: cancellation);
         foreach (var queue in queues)

@@ -5,7 +5,7 @@ using MassTransit;
 namespace Ecom.Analytics.Messages;
 
 /// <summary>Stores a sign-in, or merges two customers.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class CustomerIdentifiedConsumer(SalesWriter sales) : IConsumer<CustomerIdentified>
 {
     public Task Consume(ConsumeContext<CustomerIdentified> context) =>

@@ -5,7 +5,7 @@ using MassTransit;
 namespace Ecom.Analytics.Messages;
 
 /// <summary>Counts an order.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class OrderPlacedConsumer(SalesWriter sales) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context) =>

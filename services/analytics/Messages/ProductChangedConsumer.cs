@@ -5,7 +5,7 @@ using MassTransit;
 namespace Ecom.Analytics.Messages;
 
 /// <summary>Stores a product and the changes of its price, cost and availability.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class ProductChangedConsumer(SalesWriter sales) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) =>

@@ -26,6 +26,7 @@ internal sealed partial class LogFillJob(
     Leases leases,
     ILogger<LogFillJob> logger) : LeasedJob("log-fill", TimeSpan.FromSeconds(2), leases, logger)
 {
+    private const string Service = "analytics";
     private const string Query = "limit=1000&orderChanges=true";
 
     public override IReadOnlyList<string> Tables => ["log_fill"];
@@ -106,7 +107,7 @@ internal sealed partial class LogFillJob(
             LogQueued(error, messages.Length);
             foreach (var (entry, body) in messages)
             {
-                var queue = await bus.GetSendEndpoint(new Uri($"exchange:{entry.Endpoint}"));
+                var queue = await bus.GetSendEndpoint(new Uri($"exchange:{QueueNames.GetLive(Service)}"));
                 await queue.Send(body, (SendContext context) => context.MessageId = entry.MessageId, cancellation);
             }
         }
@@ -125,7 +126,7 @@ internal sealed partial class LogFillJob(
             nameof(CustomerIdentified) => message.As<CustomerIdentified>(),
             _ => null,
         };
-        var queue = $"analytics-{KebabCaseEndpointNameFormatter.Instance.SanitizeName(message.Name)}";
+        var queue = QueueNames.GetConsumer(Service, message.Name);
         return body is null ? null : new Message(new InboxEntry(queue, message.MessageId), body);
     }
 

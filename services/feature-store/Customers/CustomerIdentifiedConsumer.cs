@@ -8,7 +8,7 @@ using MassTransit;
 namespace Ecom.FeatureStore.Customers;
 
 /// <summary>Records which other ids belong to a customer, and whether the customer objects to profiling.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class CustomerIdentifiedConsumer(
     EventWriter recorder, ObjectionStore objections, MergeStore merges, TimeProvider clock)
     : IConsumer<CustomerIdentified>

@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.FeatureStore.Events;
 
 /// <summary>Counts orders and their lines.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class OrderPlacedConsumer(EventWriter recorder, TimeProvider clock) : IConsumer<OrderPlaced>
 {
     public async Task Consume(ConsumeContext<OrderPlaced> context)

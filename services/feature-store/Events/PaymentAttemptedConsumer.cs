@@ -6,7 +6,7 @@ using MassTransit;
 namespace Ecom.FeatureStore.Events;
 
 /// <summary>Counts payment attempts, and disputes that arrived before their payment.</summary>
-[Batched(InBundles = true, ConcurrencyFactor = 4)]
+[Batched]
 internal sealed class PaymentAttemptedConsumer(EventWriter recorder, TimeProvider clock) : IConsumer<PaymentAttempted>
 {
     public async Task Consume(ConsumeContext<PaymentAttempted> context)

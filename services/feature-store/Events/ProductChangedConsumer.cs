@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.FeatureStore.Events;
 
 /// <summary>Records product prices.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class ProductChangedConsumer(EventWriter recorder, TimeProvider clock) : IConsumer<ProductChanged>
 {
     public async Task Consume(ConsumeContext<ProductChanged> context)

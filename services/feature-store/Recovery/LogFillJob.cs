@@ -11,7 +11,6 @@ using Ecom.Hosting;
 using Ecom.Messaging;
 using Ecom.OnlineState;
 using Ecom.Storage.Jobs;
-using MassTransit;
 
 namespace Ecom.FeatureStore.Recovery;
 
@@ -72,8 +71,7 @@ internal sealed partial class LogFillJob(
 
     private Task RecordAsync(EventWriter recorder, LogMessage message, CancellationToken cancellation)
     {
-        var names = new KebabCaseEndpointNameFormatter(identity.Name, includeNamespace: false);
-        var entry = new InboxEntry($"{identity.Name}-{names.SanitizeName(message.Name)}", message.MessageId);
+        var entry = new InboxEntry(QueueNames.GetConsumer(identity.Name, message.Name), message.MessageId);
         return message.Name switch
         {
             nameof(InteractionsRecorded) => Record(ShopEvents.From(message.As<InteractionsRecorded>())),

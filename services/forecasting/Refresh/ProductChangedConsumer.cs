@@ -7,7 +7,7 @@ namespace Ecom.Forecasting.Refresh;
 /// <summary>
 /// Stores a product's price, stock, availability, group and parts. The highest version wins, so it is idempotent.
 /// </summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class ProductChangedConsumer(ProductWriter products) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) =>

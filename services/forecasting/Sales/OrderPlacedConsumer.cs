@@ -5,7 +5,7 @@ using MassTransit;
 namespace Ecom.Forecasting.Sales;
 
 /// <summary>Records sales, ignoring bots. It is idempotent, because order and product form the key.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class OrderPlacedConsumer(SalesStore sales) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context) =>

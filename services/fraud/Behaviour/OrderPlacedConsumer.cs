@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.Fraud.Behaviour;
 
 /// <summary>Records when a customer first ordered, and the device and address of each order.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class OrderPlacedConsumer(FeatureWriter writer, ImportQueueStore imports) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context) => context.Message.Backfill

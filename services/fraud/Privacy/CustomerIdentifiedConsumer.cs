@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.Fraud.Privacy;
 
 /// <summary>Merges two customers, or links a customer to a browser's payments and to the device.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class CustomerIdentifiedConsumer(FeatureWriter writer, ImportQueueStore imports, MergeStore merges)
     : IConsumer<CustomerIdentified>
 {

@@ -83,7 +83,7 @@ internal sealed class ImportJob(
     }
 
     private Task ParkAsync(ImportedMessage message, Exception error, CancellationToken cancellation) =>
-        failures.ParkAsync(message.Queue, message.MessageId, message.Contract, message.Body, error, cancellation);
+        failures.ParkAsync(message.MessageId, message.Contract, message.Body, error, cancellation);
 
     private async Task ProcessOrParkAsync(IReadOnlyList<ImportStep> round, CancellationToken cancellation)
     {

@@ -6,7 +6,7 @@ using MassTransit;
 namespace Ecom.Fraud.Screening;
 
 /// <summary>Assesses a payment. Idempotent: the payment's row shows that it already has a decision.</summary>
-[Batched(InBundles = true, ConcurrencyFactor = 4)]
+[Batched]
 internal sealed class PaymentAttemptedConsumer(FraudEngine engine, ImportQueueStore imports)
     : IConsumer<PaymentAttempted>
 {

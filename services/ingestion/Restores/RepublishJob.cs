@@ -1,8 +1,8 @@
 using Ecom.Hosting.Keys;
+using Ecom.Ingestion.Privacy;
 using Ecom.Messaging;
 using Ecom.Storage.Jobs;
 using Ecom.Storage.Restores;
-using MassTransit;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 
@@ -75,11 +75,11 @@ internal sealed class RepublishJob(
             return recent;
         }
 
-        var suffix = $"-{KebabCaseEndpointNameFormatter.Instance.SanitizeName(messages[0].Type.Name)}";
-        var queues = messaging.Value.Subscribers.Where(queue => queue.EndsWith(suffix, StringComparison.Ordinal));
-        var missing = await Task.WhenAll(queues.Select(async queue =>
-            configuration[$"Services:{queue[..^suffix.Length].Replace("-", "", StringComparison.Ordinal)}"] is { } url
-                ? await FindMissingAsync(url, queue, messages, cancellation)
+        var services = messaging.Value.Subscribers.Select(QueueNames.GetService).Intersect(PrivacyServices.Others);
+        var missing = await Task.WhenAll(services.Select(async service =>
+            configuration[$"Services:{service.Replace("-", "", StringComparison.Ordinal)}"] is { } url
+                ? await FindMissingAsync(
+                    url, QueueNames.GetConsumer(service, messages[0].Type.Name), messages, cancellation)
                 : recent));
         return missing.Length == 0 ? recent : missing.SelectMany(ids => ids).Distinct();
     }

@@ -5,7 +5,7 @@ using MassTransit;
 namespace Ecom.Profiling.Behaviour;
 
 /// <summary>Stores orders and baskets, ignoring bots.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class OrderPlacedConsumer(CustomerHistoryWriter history) : IConsumer<OrderPlaced>
 {
     public Task Consume(ConsumeContext<OrderPlaced> context) =>

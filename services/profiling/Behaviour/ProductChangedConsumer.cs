@@ -5,7 +5,7 @@ using MassTransit;
 namespace Ecom.Profiling.Behaviour;
 
 /// <summary>Stores product details. Idempotent: the highest version wins.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class ProductChangedConsumer(ProductStore products) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) => context.Message.IsStockOnly

@@ -13,8 +13,7 @@ internal sealed partial class EventBacklog(
     TimeProvider clock,
     ILogger<EventBacklog> logger)
 {
-    private static readonly string[] _queues =
-        ["order-placed", "order-changed", "customer-identified", "interactions-recorded", "custom-events-recorded"];
+    private static readonly string[] _queues = [QueueNames.GetLive("profiling"), QueueNames.GetHistory("profiling")];
 
     private static readonly TimeSpan _timeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan _maxWriteTime = TimeSpan.FromSeconds(3);
@@ -81,7 +80,7 @@ internal sealed partial class EventBacklog(
         {
             foreach (var queue in _queues)
             {
-                var state = await broker.ReadQueueAsync($"profiling-{queue}", limited.Token);
+                var state = await broker.ReadQueueAsync(queue, limited.Token);
                 if (state is not { Messages: 0, Consumers: > 0 })
                 {
                     return false;

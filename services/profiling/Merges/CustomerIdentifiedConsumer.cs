@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.Profiling.Merges;
 
 /// <summary>Stores a customer's traits and consents, links a browser, or merges two customers.</summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class CustomerIdentifiedConsumer(
     CustomerHistoryWriter history, MergeStore merges, MergedProfileStore profiles) : IConsumer<CustomerIdentified>
 {

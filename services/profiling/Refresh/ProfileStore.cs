@@ -1,4 +1,5 @@
 using System.Data;
+using Ecom.Contracts.Profiles;
 using Ecom.Messaging;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Behaviour;
@@ -86,7 +87,8 @@ internal sealed class ProfileStore(
         var mayHaveBought = changes.Where(one => !one.Cause.IsOnlyVisit).Select(one => one.After.CustomerId);
         await replenishments.UpdateAsync(connection, [.. mayHaveBought], cancellation);
         var moves = await audiences.UpdateAsync(connection, changes, cancellation);
-        var messages = toMessages(changes).Select(message => new OutboxMessage(Guid.CreateVersion7(), message));
+        var messages = toMessages(changes).Select(message =>
+            new OutboxMessage(Guid.CreateVersion7(), message) { IsBulk = message is SegmentsAssigned });
         await outbox.AddAsync(connection, [.. messages, .. moves], cancellation);
         await transaction.CommitAsync(cancellation);
         return [.. causes.Keys];

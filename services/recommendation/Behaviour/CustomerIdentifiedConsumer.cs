@@ -9,7 +9,7 @@ namespace Ecom.Recommendation.Behaviour;
 /// <summary>
 /// Records objections to profiling and merges the history of a browser or of another customer into the customer.
 /// </summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class CustomerIdentifiedConsumer(
     BrowserLinkStore links,
     MergeStore merges,

@@ -11,7 +11,7 @@ namespace Ecom.Recommendation.Behaviour;
 /// <summary>
 /// Records purchases, to exclude them from recommendations and to count which products are bought together.
 /// </summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class OrderPlacedConsumer(
     VisitorStore visitors,
     BrowserLinkStore links,

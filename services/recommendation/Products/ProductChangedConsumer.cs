@@ -7,7 +7,7 @@ namespace Ecom.Recommendation.Products;
 /// <summary>
 /// Stores a product's name, category, stock and availability. The highest version wins, so it is idempotent.
 /// </summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class ProductChangedConsumer(CatalogueStore catalogue) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) =>

@@ -7,7 +7,7 @@ namespace Ecom.Training.Products;
 /// <summary>
 /// Stores product attributes for content-based models. The highest version wins, so it is idempotent.
 /// </summary>
-[Batched(InBundles = true)]
+[Batched]
 internal sealed class ProductChangedConsumer(CatalogueStore catalogue) : IConsumer<ProductChanged>
 {
     public Task Consume(ConsumeContext<ProductChanged> context) => context.Message.IsStockOnly

@@ -47,7 +47,7 @@ internal static class ErrorResponses
 /// <example>{"queue": "fraud-order-placed", "limit": 100}</example>
 internal record ErrorSelection
 {
-    /// <summary>Name of the consumer's queue.</summary>
+    /// <summary>The consumer, which is named after its service and its message.</summary>
     public string? Queue { get; init; }
 
     /// <summary>The full or short name of the message type, for example "OrderPlaced".</summary>

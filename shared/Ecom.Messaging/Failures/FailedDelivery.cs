@@ -9,17 +9,18 @@ namespace Ecom.Messaging.Failures;
 /// <summary>Converts between a message in an error queue and its database row.</summary>
 internal static class FailedDelivery
 {
+    private const int MaxTypeLength = 100;
     private const string TypePrefix = "urn:message:";
 
     /// <summary>
     /// Creates the row for a failed message, with the cause of the failure and everything needed to publish it again.
     /// </summary>
-    /// <param name="queue">The consumer's queue.</param>
+    /// <param name="service">The service that failed to consume it.</param>
     /// <param name="properties">The message's properties, including its failure headers.</param>
     /// <param name="body">The raw body, which need not be valid JSON.</param>
     /// <param name="now">The failure time to use if no header provides one.</param>
     public static ParkedMessage Read(
-        string queue, IReadOnlyBasicProperties properties, byte[] body, DateTimeOffset now)
+        string service, IReadOnlyBasicProperties properties, byte[] body, DateTimeOffset now)
     {
         var envelope = ReadEnvelope(body);
         var messageId = properties.MessageId ?? envelope.MessageId;
@@ -28,7 +29,9 @@ internal static class FailedDelivery
         return Sanitize(new ParkedMessage
         {
             Id = Guid.CreateVersion7(now),
-            Queue = queue,
+            Queue = envelope.MessageType?.Split('.')[^1] is { Length: > 0 and < MaxTypeLength } type
+                ? WithoutNull(QueueNames.GetConsumer(service, type))
+                : QueueNames.GetLive(service),
             MessageKey = messageId ?? Convert.ToHexStringLower(SHA256.HashData(body)),
             MessageId = messageId,
             CorrelationId = properties.CorrelationId,

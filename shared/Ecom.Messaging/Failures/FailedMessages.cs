@@ -45,7 +45,7 @@ internal sealed partial class FailedMessages(
         await using var channel = await broker.OpenChannelAsync(context.CancellationToken);
         await channel.BasicPublishAsync(
             exchange: later?.Name ?? string.Empty,
-            routingKey: later is null ? FailureQueues.GetErrorQueue(queue) : queue,
+            routingKey: later is null ? queues.Errors : queue,
             mandatory: true,
             properties,
             context.Body.GetBytes(),

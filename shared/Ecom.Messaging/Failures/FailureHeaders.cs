@@ -37,8 +37,11 @@ internal static class FailureHeaders
     public static Dictionary<string, object?> Original(IEnumerable<KeyValuePair<string, object?>>? headers) =>
         (headers ?? [])
             .Where(header => !header.Key.StartsWith(FailurePrefix, StringComparison.Ordinal)
-                && !header.Key.StartsWith(BrokerPrefix, StringComparison.Ordinal))
+                && !IsOfBroker(header.Key))
             .ToDictionary();
+
+    /// <summary>Returns whether the broker has added a header.</summary>
+    public static bool IsOfBroker(string header) => header.StartsWith(BrokerPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns a header as text, or null if it is missing.</summary>
     public static string? Text(IReadOnlyBasicProperties properties, string name) =>

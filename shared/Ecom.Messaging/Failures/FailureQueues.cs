@@ -6,7 +6,7 @@ using RabbitMQ.Client;
 namespace Ecom.Messaging.Failures;
 
 /// <summary>
-/// Declares the queues for failed messages. Each consumer queue has an error queue, which is drained into the table
+/// Declares the queues for failed messages. Each service has one error queue, which is drained into the table
 /// <c>parked_messages</c>. Each retry delay has one queue per service, where a message waits until its time to live
 /// expires and the broker returns it to its original queue.
 /// </summary>
@@ -20,31 +20,25 @@ internal sealed class FailureQueues(
     public IReadOnlyList<DelayQueue> Delays { get; } =
         [.. options.Value.LaterRetries.Select(delay => new DelayQueue(GetDelayQueueName(identity.Name, delay), delay))];
 
-    /// <summary>The error queues of this service.</summary>
-    public IEnumerable<string> Errors => queues.Names.Select(GetErrorQueue);
+    /// <summary>The error queue, which also names the exchange for messages that exceed the delivery limit.</summary>
+    public string Errors => QueueNames.GetErrors(identity.Name);
 
-    /// <summary>
-    /// Returns the name of a queue's error queue, which also names the exchange for messages that exceed the delivery
-    /// limit.
-    /// </summary>
-    public static string GetErrorQueue(string queue) => $"{queue}_error";
+    /// <summary>The queue that takes replayed messages.</summary>
+    public string Live => QueueNames.GetLive(identity.Name);
 
-    /// <summary>Returns the queue that an error queue belongs to.</summary>
-    public static string GetSourceQueue(string errorQueue) => errorQueue[..^"_error".Length];
-
-    /// <summary>The arguments of a consumer's queue.</summary>
-    public static Dictionary<string, object?> GetArguments(string queue) => new()
+    /// <summary>The arguments of a service's live queue and history queue.</summary>
+    public static Dictionary<string, object?> GetArguments(string service) => new()
     {
         ["x-queue-type"] = "quorum",
         ["x-delivery-limit"] = DeliveryLimit,
-        ["x-dead-letter-exchange"] = GetErrorQueue(queue),
+        ["x-dead-letter-exchange"] = QueueNames.GetErrors(service),
         ["x-dead-letter-strategy"] = "at-least-once",
         ["x-overflow"] = "reject-publish",
     };
 
     /// <summary>
-    /// Declares all error and delay queues. This must happen first, because a message dead-lettered to a missing queue
-    /// is lost.
+    /// Declares the error queue and the delay queues. This must happen first, because a message dead-lettered to a
+    /// missing queue is lost.
     /// </summary>
     public async Task DeclareAsync(CancellationToken cancellation)
     {
@@ -54,12 +48,8 @@ internal sealed class FailureQueues(
         }
 
         await using var channel = await broker.OpenChannelAsync(cancellation);
-        foreach (var queue in Errors)
-        {
-            await broker.DeclareRetainingQueueAsync(queue, cancellation);
-            await BindAsync(channel, queue, cancellation);
-        }
-
+        await broker.DeclareRetainingQueueAsync(Errors, cancellation);
+        await BindAsync(channel, Errors, cancellation);
         foreach (var (name, delay) in Delays)
         {
             var arguments = DelayArguments(delay);

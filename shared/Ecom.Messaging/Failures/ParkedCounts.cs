@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
+using Ecom.Hosting;
 using Ecom.Hosting.Jobs;
 using Microsoft.Extensions.Logging;
 
@@ -12,11 +13,12 @@ internal sealed class ParkedCounts : PollingCache
     private readonly Meter _meter = new("Ecom.Messaging");
     private volatile ImmutableDictionary<string, long> _byQueue;
 
-    public ParkedCounts(ParkedMessages parked, ConsumerQueues queues, ILogger<ParkedCounts> logger)
+    public ParkedCounts(
+        ParkedMessages parked, Subscriptions consumers, ServiceIdentity identity, ILogger<ParkedCounts> logger)
         : base("the parked messages", TimeSpan.FromSeconds(2), logger)
     {
         _parked = parked;
-        _byQueue = queues.Names.ToImmutableDictionary(queue => queue, _ => 0L);
+        _byQueue = consumers.GetNames(identity.Name).ToImmutableDictionary(queue => queue, _ => 0L);
         _meter.CreateObservableGauge(
             "ecom.errors.parked", Measure, "{message}", "Parked messages. Attributes: `messaging.destination.name`.");
     }
@@ -26,7 +28,7 @@ internal sealed class ParkedCounts : PollingCache
     // The database's own check reports that it is unavailable.
     public override string? Failure => null;
 
-    public long Get(string queue) => _byQueue.GetValueOrDefault(queue);
+    public long Total => _byQueue.Values.Sum();
 
     public async Task ReloadAsync(CancellationToken cancellation)
     {

@@ -1,4 +1,5 @@
-using Ecom.Messaging.Bundles;
+using Ecom.Hosting;
+using Ecom.Messaging.Pages;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Npgsql;
@@ -9,7 +10,7 @@ using RabbitMQ.Client.Exceptions;
 namespace Ecom.Messaging.Failures;
 
 /// <summary>
-/// Drains this service's error queues into the table <c>parked_messages</c>, acknowledging each message after its row
+/// Drains this service's error queue into the table <c>parked_messages</c>, acknowledging each message after its row
 /// is committed.
 /// </summary>
 internal sealed partial class Parking(
@@ -17,7 +18,8 @@ internal sealed partial class Parking(
     ConsumerQueues consumers,
     FailureQueues queues,
     ParkedMessages parked,
-    Unbundling bundles,
+    PageReader pages,
+    ServiceIdentity identity,
     TimeProvider clock,
     ILogger<Parking> logger) : BackgroundService
 {
@@ -90,40 +92,31 @@ internal sealed partial class Parking(
             return Task.CompletedTask;
         };
         await channel.BasicQosAsync(prefetchSize: 0, Prefetch, global: false, stopping);
-        foreach (var queue in queues.Errors)
+        var consumer = new AsyncEventingBasicConsumer(channel);
+        consumer.ReceivedAsync += (_, delivery) => ParkAsync(channel, delivery, stopping);
+        consumer.UnregisteredAsync += (_, _) =>
         {
-            var consumer = new AsyncEventingBasicConsumer(channel);
-            consumer.ReceivedAsync += (_, delivery) => ParkAsync(channel, queue, delivery, stopping);
-            consumer.UnregisteredAsync += (_, _) =>
-            {
-                interrupted.TrySetException(new InvalidOperationException($"Queue {queue} was deleted."));
-                return Task.CompletedTask;
-            };
-            await channel.BasicConsumeAsync(queue, autoAck: false, consumer, stopping);
-        }
-
+            interrupted.TrySetException(new InvalidOperationException($"Queue {queues.Errors} was deleted."));
+            return Task.CompletedTask;
+        };
+        await channel.BasicConsumeAsync(queues.Errors, autoAck: false, consumer, stopping);
         _reported = null;
         await interrupted.Task.WaitAsync(stopping);
     }
 
     // While the database is down the message is held, because requeuing it would redeliver it in a tight loop.
-    private async Task ParkAsync(
-        IChannel channel, string errorQueue, BasicDeliverEventArgs delivery, CancellationToken stopping)
+    private async Task ParkAsync(IChannel channel, BasicDeliverEventArgs delivery, CancellationToken stopping)
     {
-        var message = FailedDelivery.Read(
-            FailureQueues.GetSourceQueue(errorQueue), delivery.BasicProperties, delivery.Body.ToArray(),
-            clock.GetUtcNow());
+        var message =
+            FailedDelivery.Read(identity.Name, delivery.BasicProperties, delivery.Body.ToArray(), clock.GetUtcNow());
         while (channel.IsOpen && !stopping.IsCancellationRequested)
         {
             try
             {
-                // A bundle is split instead of parked: only one of its messages may be the cause, and each has its own
-                // inbox row.
-                if (!await bundles.TrySplitAsync(message.Queue, delivery.Body, stopping))
-                {
-                    await parked.AddAsync(message, stopping);
-                }
-
+                // A page is split instead of parked, because only one of its messages may be the cause.
+                await (Envelopes.ReadPage(delivery.Body) is { } page
+                    ? pages.SplitAsync(page.Items, stopping)
+                    : parked.AddAsync(message, stopping));
                 await channel.BasicAckAsync(delivery.DeliveryTag, multiple: false, stopping);
                 return;
             }

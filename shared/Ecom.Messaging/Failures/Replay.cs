@@ -2,8 +2,8 @@ using RabbitMQ.Client;
 
 namespace Ecom.Messaging.Failures;
 
-/// <summary>Returns parked messages to their original queues.</summary>
-internal sealed class Replay(Broker broker, ParkedMessages parked, ParkedCounts counts)
+/// <summary>Returns parked messages to the live queue.</summary>
+internal sealed class Replay(Broker broker, FailureQueues queues, ParkedMessages parked, ParkedCounts counts)
 {
     /// <summary>Replays one message, even if it was already replayed or discarded.</summary>
     /// <returns>False if no message has this id.</returns>
@@ -31,10 +31,10 @@ internal sealed class Replay(Broker broker, ParkedMessages parked, ParkedCounts 
     }
 
     // Published directly to the queue, because the message's other subscribers did not fail.
-    private static async Task PublishAsync(IChannel channel, ParkedMessage row, CancellationToken cancellation) =>
+    private async Task PublishAsync(IChannel channel, ParkedMessage row, CancellationToken cancellation) =>
         await channel.BasicPublishAsync(
             exchange: string.Empty,
-            routingKey: row.Queue,
+            routingKey: queues.Live,
             mandatory: true,
             FailedDelivery.CreateProperties(row),
             row.Body,

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Reflection;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
@@ -7,6 +8,7 @@ using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Console.Api;
 using Ecom.Hosting.Keys;
+using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using RabbitMQ.Client;
@@ -143,7 +145,9 @@ public sealed class ErasureProofTests(DemoShop shop)
             return Task.CompletedTask;
         };
         var queue = await consumer.Channel.QueueDeclareAsync();
-        foreach (var exchange in Subscribers.GetQueues("ingestion"))
+        var consumed = ServiceDefinition.All.SelectMany(service => Assembly.Load(service.Assembly).GetTypes())
+            .Select(type => type.GetInterface("IConsumer`1")?.GenericTypeArguments[0]).OfType<Type>();
+        foreach (var exchange in consumed.Select(Envelopes.GetExchange).Distinct())
         {
             await consumer.Channel.QueueBindAsync(queue, exchange, "");
         }

@@ -178,7 +178,7 @@ internal sealed class MarkedCustomer(DemoShop shop)
         await using var connection = await broker.CreateConnectionAsync();
         await using var channel = await connection.CreateChannelAsync(new CreateChannelOptions(true, true));
         var body = JsonSerializer.SerializeToUtf8Bytes(new { message = new { customerId = Id } });
-        await channel.BasicPublishAsync("", "profiling-order-placed", true, new BasicProperties(), body);
+        await channel.BasicPublishAsync("", "profiling-live", true, new BasicProperties(), body);
     }
 
     private static object Report(string name, object properties) => new { type = "track", @event = name, properties };

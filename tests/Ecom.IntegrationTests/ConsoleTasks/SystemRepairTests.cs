@@ -14,7 +14,7 @@ namespace Ecom.IntegrationTests.ConsoleTasks;
 [Collection(nameof(DemoShop)), Lane(Lane.Fraud)]
 public sealed class SystemRepairTests(DemoShop shop)
 {
-    private const string Queue = "fraud-order-placed";
+    private const string Queue = "fraud-live";
 
     [Fact]
     public async Task A_rejected_event_is_corrected_and_mistakes_lose_nothing()

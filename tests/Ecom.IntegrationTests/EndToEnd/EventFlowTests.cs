@@ -19,12 +19,7 @@ namespace Ecom.IntegrationTests.EndToEnd;
 public sealed class EventFlowTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
     private static readonly string[] _subscribers =
-    [
-        "feature-store-interactions-recorded", "feature-store-order-placed", "feature-store-payment-attempted",
-        "recommendation-interactions-recorded", "recommendation-order-placed", "profiling-interactions-recorded",
-        "profiling-order-placed", "fraud-interactions-recorded", "fraud-order-placed", "fraud-payment-attempted",
-        "analytics-interactions-recorded", "analytics-order-placed",
-    ];
+        ["feature-store-live", "recommendation-live", "profiling-live", "fraud-live", "analytics-live"];
 
     private readonly List<ServiceHost> _hosts = [];
     private readonly ConcurrentBag<Activity> _spans = [];

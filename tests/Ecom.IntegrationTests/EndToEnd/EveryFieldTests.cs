@@ -25,16 +25,7 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
 {
     private const string SignedUp = "events_30d(\"Newsletter Signed Up\")";
 
-    private static readonly string[] _queues =
-    [
-        .. Queues("feature-store", "interactions-recorded", "custom-events-recorded", "order-placed",
-            "payment-attempted", "customer-identified", "customer-erased", "product-changed"),
-        .. Queues("fraud", "interactions-recorded", "custom-events-recorded", "order-placed", "payment-attempted",
-            "customer-identified", "customer-erased"),
-        .. Queues("profiling", "interactions-recorded", "custom-events-recorded", "order-placed", "customer-identified",
-            "customer-erased"),
-        .. Queues("analytics", "interactions-recorded", "order-placed", "customer-identified", "customer-erased"),
-    ];
+    private static readonly string[] _queues = ["feature-store-live", "fraud-live", "profiling-live", "analytics-live"];
 
     // The events are not imported history, and the test does not follow their trace. Not every sender can state
     // the inputs of the ledger, which have their own tests. So do guests.
@@ -191,9 +182,6 @@ public sealed class EveryFieldTests(Backends backends) : IClassFixture<Backends>
         ]);
         Assert.Empty(await FindMissingAsync(SentFields.All.Except(personal)));
     }
-
-    private static IEnumerable<string> Queues(string service, params string[] messages) =>
-        messages.Select(message => $"{service}-{message}");
 
     private async Task StartAsync(string schema, Action<WebApplicationBuilder> add, Action<WebApplication> map)
     {

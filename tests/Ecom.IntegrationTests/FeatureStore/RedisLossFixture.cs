@@ -148,7 +148,7 @@ public abstract class RedisLossFixture(Backends backends) : IClassFixture<Backen
         new(redis.GetDatabase(), ShopFeatures.Set, "feature-store", Active.Number, TimeProvider.System);
 
     protected async Task<uint> ErrorsAsync() => (await Store.Services.GetRequiredService<Broker>()
-        .ReadQueueAsync("feature-store-interactions-recorded_error", default))?.Messages ?? 0;
+        .ReadQueueAsync("feature-store_error", default))?.Messages ?? 0;
 
     // If Redis does not respond within one second, the service starts without an epoch and replaces generation 1.
     private async Task MakeFirstGenerationAsync()

@@ -58,8 +58,8 @@ public sealed class AlertAccountTests(FraudFixture fixture, Backends backends)
             channel => channel.ExchangeDeclareAsync("other", ExchangeType.Fanout),
             channel => channel.ExchangeDeleteAsync(AlertRelayJob.Exchange),
             channel => channel.BasicGetAsync(AlertRelayJob.DeadLetterQueue, autoAck: true),
-            channel => channel.BasicGetAsync("fraud-payment-attempted", autoAck: true),
-            channel => channel.QueuePurgeAsync("fraud-payment-attempted"),
+            channel => channel.BasicGetAsync("fraud-live", autoAck: true),
+            channel => channel.QueuePurgeAsync("fraud-live"),
         ];
 
         foreach (var operation in forbidden)

@@ -52,8 +52,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
             {
                 ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("ingestion")).ConnectionString,
                 ["ConnectionStrings:RabbitMq"] = broker,
-                ["Messaging:Subscribers:0"] = "fraud-interactions-recorded",
-                ["Messaging:Subscribers:1"] = "fraud-order-placed",
+                ["Messaging:Subscribers:0"] = "fraud-live",
             });
         _database = await backends.CreateDatabaseAsync("fraud");
         _server = await backends.StartOwnRedisAsync();

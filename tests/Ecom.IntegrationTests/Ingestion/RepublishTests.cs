@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Ecom.FeatureStore.Events;
 using Ecom.Hosting;
 using Ecom.Ingestion.Restores;
 using Ecom.IntegrationTests.Infrastructure;
@@ -17,7 +18,6 @@ namespace Ecom.IntegrationTests.Ingestion;
 public sealed class RepublishTests(IngestionFixture ingestion, Backends backends)
     : IClassFixture<IngestionFixture>, IClassFixture<Backends>
 {
-    // The queue does not exist, so messages stay in the outbox.
     private const string Queue = "feature-store-interactions-recorded";
 
     private const string Order = """
@@ -75,15 +75,18 @@ public sealed class RepublishTests(IngestionFixture ingestion, Backends backends
         return [.. rows.Select(row => row with { Body = JsonNode.Parse(row.Body)!.ToJsonString() }).Order()];
     }
 
+    // The queue does not exist, so messages stay in the outbox.
     private Task<ServiceHost> StartAsync(TestDatabase database, string subscriber) => ingestion.StartOnAsync(
-        database, null, ("Messaging:Subscribers:0", Queue), ("Services:FeatureStore", subscriber));
+        database, null, ("Messaging:Subscribers:0", "feature-store-live"), ("Services:FeatureStore", subscriber));
 
     private async Task<ServiceHost> StartSubscriberAsync(Guid processed, DateTimeOffset backupAt)
     {
         var database = await backends.CreateDatabaseAsync("feature_store");
         await RestoredSchema.MarkAsync(database.ConnectionString, database.Schema, backupAt);
         var service = await ServiceHost.StartAsync(
-            builder => builder.AddServiceDefaults("feature-store").AddPostgres(typeof(ServiceHost).Assembly),
+            builder => builder.AddServiceDefaults("feature-store").AddPostgres(typeof(ServiceHost).Assembly)
+                .Services.AddSingleton(new Subscriptions(
+                    [typeof(InteractionsRecordedConsumer), typeof(CustomEventsRecordedConsumer)])),
             app => InboxEndpoints.Map(app.MapServiceDefaults()),
             new Dictionary<string, string?> { ["ConnectionStrings:Postgres"] = database.ConnectionString });
 

@@ -63,7 +63,7 @@ public sealed class DatabaseTests(Backends backends) : IClassFixture<Backends>
         await Eventually.ReadAsync(() => CountAsync(database, "order_lines"), count => count == Orders);
         Assert.Equal(2 * Orders, await SumAsync(database, "select sum(units) from forecasting.order_lines"));
         var broker = service.Services.GetRequiredService<Broker>();
-        Assert.Equal(0u, (await broker.ReadQueueAsync("forecasting-order-placed_error", default))?.Messages ?? 0);
+        Assert.Equal(0u, (await broker.ReadQueueAsync("forecasting_error", default))?.Messages ?? 0);
         Assert.Equal(0, await CountAsync(database, "parked_messages"));
     }
 

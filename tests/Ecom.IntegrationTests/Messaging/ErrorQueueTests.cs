@@ -1,4 +1,6 @@
-using Ecom.Messaging.Failures;
+using System.Text;
+using Ecom.Messaging;
+using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using RabbitMQ.Client;
 using Xunit;
@@ -8,7 +10,7 @@ namespace Ecom.IntegrationTests.Messaging;
 /// <summary>An error queue never drops a message, in any version of RabbitMQ.</summary>
 public sealed class ErrorQueueTests(Backends backends) : IClassFixture<Backends>
 {
-    private static readonly string _errors = FailureQueues.GetErrorQueue(TrialService.Queue);
+    private static readonly string _errors = QueueNames.GetErrors("trial");
 
     [Fact]
     public async Task A_repeatedly_requeued_message_is_still_parked()
@@ -28,27 +30,36 @@ public sealed class ErrorQueueTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Fact]
-    public async Task The_queue_of_an_earlier_version_keeps_working_with_its_messages()
+    public async Task The_queues_of_an_earlier_version_are_emptied_and_deleted()
     {
-        var broker = await backends.CreateVirtualHostAsync();
-        await using (var connection = await ConnectAsync(broker))
-        {
-            await using var channel = await connection.CreateChannelAsync(new(true, true));
-            var released = new Dictionary<string, object?> { ["x-queue-type"] = "quorum" };
-            await channel.QueueDeclareAsync(_errors, durable: true, exclusive: false, autoDelete: false, released);
-            await channel.BasicPublishAsync(string.Empty, _errors, "failed before"u8.ToArray());
-            (released["x-delivery-limit"], released["x-dead-letter-exchange"]) = (20, _errors);
-            await channel.QueueDeclareAsync(
-                TrialService.Queue, durable: true, exclusive: false, autoDelete: false, released);
-            await channel.BasicPublishAsync(string.Empty, TrialService.Queue, "waiting"u8.ToArray());
-        }
+        const string Old = TrialService.Consumer;
+        const string Exchange = "Ecom.Contracts.Orders:OrderPlaced";
+        await using var service = await TrialService.StartAsync(backends, null, "00:00:02");
+        await service.StopAsync();
+        await using var connection = await ConnectAsync(service.BrokerAddress);
+        await using var channel = await connection.CreateChannelAsync(new(true, true));
+        var released = new Dictionary<string, object?> { ["x-queue-type"] = "quorum" };
+        await channel.QueueDeclareAsync(Old, durable: true, exclusive: false, autoDelete: false, released);
+        await channel.QueueDeclareAsync($"{Old}_error", durable: true, exclusive: false, autoDelete: false, released);
+        var bundle = $$$"""
+            {"messageType":["urn:message:Ecom.ServiceDefaults.Messaging.Bundles:Bundle[[{{{Exchange}}}]]"],
+             "message":{"exchange":"{{{Exchange}}}","items":[{"messageId":"{{{Guid.NewGuid()}}}",
+              "message":{{{Encoding.UTF8.GetString(Outbox.Serialize(TeaOrder.Create("bundled")))}}} }]}}
+            """;
+        await channel.BasicPublishAsync(string.Empty, Old, Wrap("alone"));
+        await channel.BasicPublishAsync(string.Empty, Old, Encoding.UTF8.GetBytes(bundle));
+        await channel.BasicPublishAsync(string.Empty, $"{Old}_error", Wrap("failed"));
+        await channel.BasicPublishAsync("trial_retry_2s", Old, Wrap("retried"));
 
-        await using var service = await TrialService.StartAsync(backends, broker, "00:00:00.100");
-        await service.SendRawAsync("failed after");
+        await service.StartAsync();
 
-        await service.ReadErrorsAsync(3);
-        await service.PublishAsync("new");
-        await service.Script.SeenAsync("fragile", "new", times: 1);
+        await Eventually.ReadAsync(service.ReadEffectsAsync, effects => effects is ["alone", "bundled", "retried"]);
+        Assert.Equal(Old, Assert.Single(await service.ReadErrorsAsync(1)).GetProperty("queue").GetString());
+        await Eventually.ReadAsync(() => service.Broker.ReadQueueAsync($"{Old}_error", default), left => left is null);
+        Assert.Null(await service.Broker.ReadQueueAsync(Old, default));
+
+        static ReadOnlyMemory<byte> Wrap(string order) => Envelopes.Wrap(
+            Guid.NewGuid(), Exchange, Outbox.Serialize(TeaOrder.Create(order)), DateTimeOffset.UnixEpoch);
     }
 
     [Fact]
@@ -63,6 +74,7 @@ public sealed class ErrorQueueTests(Backends backends) : IClassFixture<Backends>
             ["x-dead-letter-exchange"] = _errors,
             ["x-dead-letter-strategy"] = "at-least-once",
             ["x-overflow"] = "reject-publish",
+            ["x-single-active-consumer"] = false,
         };
 
         // RabbitMQ refuses arguments that differ from the queue's.

@@ -41,7 +41,6 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
         Assert.Equal("client-ops", first.Body.GetProperty("handledBy").GetString());
         await Service.Script.SeenAsync("fragile", "mended", times: 5);
         await Eventually.ReadAsync(Service.ReadEffectsAsync, effects => effects is ["mended"]);
-        await Service.Script.SeenAsync("sturdy", "mended", times: 1);
         await Service.ReadErrorsAsync(0);
     }
 
@@ -69,7 +68,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
         var byFault = (await Service.GetAsync("/v1/errors")).GetProperty("counts").EnumerateArray().Single();
         Service.Script.Before = (_, _) => Task.CompletedTask;
         var nothing = await Service.PostAsync("/v1/errors/replay", new { type = "OrderCancelled" });
-        var some = await Service.PostAsync("/v1/errors/replay", new { queue = TrialService.Queue, limit = 2 });
+        var some = await Service.PostAsync("/v1/errors/replay", new { queue = TrialService.Consumer, limit = 2 });
         var rest = await Service.PostAsync("/v1/errors/replay", new { type = "OrderPlaced" });
 
         Assert.Equal(5, byFault.GetProperty("messages").GetInt32());
@@ -92,7 +91,7 @@ public sealed class ErrorTests(Backends backends) : IClassFixture<Backends>, IAs
         var one = await Service.PostAsync($"/v1/errors/{id}/discard", new { reason = "A test order." });
         var twice = await Service.PostAsync($"/v1/errors/{id}/discard", new { reason = "A test order." });
         var rest = await Service.PostAsync(
-            "/v1/errors/discard", new { queue = TrialService.Queue, reason = "Test orders." });
+            "/v1/errors/discard", new { queue = TrialService.Consumer, reason = "Test orders." });
         var none = await Service.PostAsync($"/v1/errors/{Guid.NewGuid()}/discard", new { reason = "Gone." });
 
         Assert.Equal(

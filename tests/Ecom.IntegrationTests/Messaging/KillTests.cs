@@ -57,7 +57,7 @@ public sealed class KillTests(Backends backends) : IClassFixture<Backends>
             await using var connection = await new RabbitMQ.Client.ConnectionFactory { Uri = broker }
                 .CreateConnectionAsync();
             await using var channel = await connection.CreateChannelAsync();
-            return await channel.ConsumerCountAsync("forecasting-order-placed") > 0;
+            return await channel.ConsumerCountAsync("forecasting-live") > 0;
         }
         catch (RabbitMQ.Client.Exceptions.OperationInterruptedException)
         {

@@ -26,10 +26,10 @@ public sealed class MetricTests(Backends backends) : IClassFixture<Backends>
                 await service.GetAsync("/health/ready");
                 return Read(service.Services);
             },
-            found => found.Contains("ecom.queue.messages trial-fragile=2"));
+            found => found.Contains("ecom.queue.messages trial-live=2"));
 
-        Assert.Contains("ecom.queue.messages trial-sturdy=0", values);
-        Assert.Contains("ecom.queue.in_flight trial-fragile=0", values);
+        Assert.Contains("ecom.queue.messages trial-history=0", values);
+        Assert.Contains("ecom.queue.in_flight trial-live=0", values);
     }
 
     [Theory]

@@ -15,7 +15,7 @@ namespace Ecom.IntegrationTests.Messaging;
 
 public sealed class PoisonTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
-    private const string Queue = "forecasting-order-placed";
+    private const string Queue = "forecasting-live";
     private ServiceHost? _service;
 
     private IServiceProvider Services => _service!.Services;

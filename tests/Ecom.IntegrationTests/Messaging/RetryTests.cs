@@ -24,7 +24,6 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
         await Eventually.ReadAsync(service.ReadEffectsAsync, effects => effects is ["late", "neighbour"]);
         Assert.Equal(5, service.Script.Seen[("fragile", "late")]);
         Assert.Equal(1, service.Script.Seen[("fragile", "neighbour")]);
-        await service.Script.SeenAsync("sturdy", "late", times: 1);
         await service.ReadErrorsAsync(0, state: "all");
     }
 
@@ -62,7 +61,6 @@ public sealed class RetryTests(Backends backends) : IClassFixture<Backends>
             "hopeless", detail.GetProperty("body").GetProperty("message").GetProperty("orderId").GetString());
         Assert.Contains(
             nameof(FragileConsumer), detail.GetProperty("faultStack").GetString(), StringComparison.Ordinal);
-        await service.Script.SeenAsync("sturdy", "hopeless", times: 1);
     }
 
     [Fact]

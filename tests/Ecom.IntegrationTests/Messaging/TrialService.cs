@@ -54,20 +54,11 @@ internal sealed class FragileConsumer(TrialScript script, NpgsqlDataSource datab
     }
 }
 
-/// <summary>A consumer that never fails.</summary>
-internal sealed class SturdyConsumer(TrialScript script) : IConsumer<OrderPlaced>
-{
-    public Task Consume(ConsumeContext<OrderPlaced> context)
-    {
-        script.Count("sturdy", context.Message.OrderId);
-        return Task.CompletedTask;
-    }
-}
-
-/// <summary>A service with two consumers of the same message, one of which fails on demand.</summary>
+/// <summary>A service whose consumer fails on demand.</summary>
 internal sealed class TrialService : IAsyncDisposable
 {
-    public const string Queue = "trial-fragile";
+    public const string Queue = "trial-live";
+    public const string Consumer = "trial-order-placed";
     private readonly TestDatabase _database;
     private readonly string _broker;
     private readonly string[] _delays;
@@ -200,7 +191,7 @@ internal sealed class TrialService : IAsyncDisposable
             }));
     }
 
-    /// <summary>Puts bytes into the fragile consumer's queue.</summary>
+    /// <summary>Puts bytes into the live queue.</summary>
     public async Task SendRawAsync(string body, string? messageId = null)
     {
         await using var channel = await Broker.OpenChannelAsync(default);
@@ -239,7 +230,7 @@ internal sealed class TrialService : IAsyncDisposable
         await Eventually.ReadAsync(
             async () =>
             {
-                var page = await GetAsync($"/v1/errors?queue={Queue}&state={state}");
+                var page = await GetAsync($"/v1/errors?state={state}");
                 return page.GetProperty("items").EnumerateArray().ToArray();
             },
             items => items.Length == count);

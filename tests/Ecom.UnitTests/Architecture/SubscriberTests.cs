@@ -1,11 +1,10 @@
-using System.Text.RegularExpressions;
 using Ecom.Cli.Services;
 using MassTransit;
 
 namespace Ecom.UnitTests.Architecture;
 
 /// <summary>Publishing waits for exactly the queues that the code consumes.</summary>
-public sealed partial class SubscriberTests
+public sealed class SubscriberTests
 {
     private static readonly string[] _shopEvents =
     [
@@ -38,9 +37,6 @@ public sealed partial class SubscriberTests
             .Where(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IConsumer<>))
             .Select(type => type.GetGenericArguments()[0])
             .Where(isWanted)
-            .Select(message => $"{service.Name}-{Capital().Replace(message.Name, "-$0").ToLowerInvariant()}"))
-        .Order(StringComparer.Ordinal);
-
-    [GeneratedRegex("(?<!^)[A-Z]")]
-    private static partial Regex Capital();
+            .Select(_ => $"{service.Name}-live"))
+        .Distinct().Order(StringComparer.Ordinal);
 }

@@ -22,7 +22,7 @@ public sealed class FailedDeliveryTests
     [Fact]
     public void A_replayed_message_equals_the_original()
     {
-        var parked = FailedDelivery.Read("fraud-order-placed", Properties(), "{}"u8.ToArray(), _now);
+        var parked = FailedDelivery.Read("fraud", Properties(), "{}"u8.ToArray(), _now);
         var properties = FailedDelivery.CreateProperties(parked);
 
         Assert.Equal("m-1", properties.MessageId);
@@ -42,7 +42,7 @@ public sealed class FailedDeliveryTests
     [InlineData("\0")]
     public void Any_body_is_preserved(string body)
     {
-        var parked = FailedDelivery.Read("queue", new BasicProperties(), Encoding.UTF8.GetBytes(body), _now);
+        var parked = FailedDelivery.Read("fraud", new BasicProperties(), Encoding.UTF8.GetBytes(body), _now);
 
         Assert.Equal(body, Encoding.UTF8.GetString(parked.Body));
         Assert.Null(parked.MessageType);

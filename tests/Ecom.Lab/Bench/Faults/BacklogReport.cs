@@ -6,7 +6,7 @@ namespace Ecom.Lab.Bench.Faults;
 /// <summary>Describes the messages in flight by outbox and queue, to show which part is stuck.</summary>
 internal static class BacklogReport
 {
-    /// <summary>Returns a text such as "fraud-order-placed 12 (8 consumers)"; empty if nothing is waiting.</summary>
+    /// <summary>Returns a text such as "fraud-live 12 (2 consumers)"; empty if nothing is waiting.</summary>
     public static async Task<string> DescribeAsync(TrialSystem trial, CancellationToken cancellation)
     {
         var parts = await Task.WhenAll(ServiceDefinition.All.Select(async service =>

@@ -6,12 +6,12 @@ namespace Ecom.Lab.Bench.Faults;
 internal static class ParkedMessages
 {
     private const int MaxPolls = 120;
+    private const int ConsumersOfOrders = 6;
 
     public static async Task CheckAsync(
         TrialSystem trial, int poison, Findings findings, CancellationToken cancellation)
     {
-        var expected = poison * Subscribers.GetQueues("ingestion")
-            .Count(queue => queue.EndsWith("-order-placed", StringComparison.Ordinal));
+        var expected = poison * ConsumersOfOrders;
         var found = await CountAsync(trial, cancellation);
 
         // Health shows a count that each service refreshes periodically, so it can lag behind.

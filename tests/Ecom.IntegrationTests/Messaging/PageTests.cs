@@ -6,8 +6,7 @@ using Ecom.Contracts.Orders;
 using Ecom.Forecasting;
 using Ecom.Hosting.Keys;
 using Ecom.Messaging;
-using Ecom.Messaging.Bundles;
-using Ecom.ServiceDefaults.Messaging.Bundles;
+using Ecom.Messaging.Pages;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using MassTransit;
@@ -15,14 +14,13 @@ using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 using RabbitMQ.Client;
 using Xunit;
-using PublishException = RabbitMQ.Client.Exceptions.PublishException;
 
 namespace Ecom.IntegrationTests.Messaging;
 
-/// <summary>Tests bundles with forecasting, which publishes orders to itself as ingestion would.</summary>
-public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
+/// <summary>Tests pages with forecasting, which publishes orders to itself as ingestion would.</summary>
+public sealed class PageTests(Backends backends) : IClassFixture<Backends>, IAsyncLifetime
 {
-    private const string Queue = "forecasting-order-placed";
+    private const string Queue = "forecasting-live";
     private const string Exchange = "Ecom.Contracts.Orders:OrderPlaced";
     private readonly Deliveries _deliveries = new();
     private ServiceHost _service = null!;
@@ -37,10 +35,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
             app.AddForecasting();
             app.Services.AddSingleton<IConsumeObserver>(_deliveries);
             app.Services.Configure<MessagingOptions>(options =>
-            {
-                options.Bundled = [typeof(OrderPlaced)];
-                options.RetryDelays = options.LaterRetryDelays = [TimeSpan.FromMilliseconds(10)];
-            });
+                options.RetryDelays = options.LaterRetryDelays = [TimeSpan.FromMilliseconds(10)]);
         },
         app => app.MapForecasting(),
         new Dictionary<string, string?>
@@ -48,22 +43,20 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
             ["ConnectionStrings:Postgres"] = (await backends.CreateDatabaseAsync("forecasting")).ConnectionString,
             ["ConnectionStrings:RabbitMq"] = (await backends.CreateVirtualHostAsync()).ToString(),
 
-            // Two workers may divide the same rows between them, which changes the sizes of the bundles.
+            // Two workers may divide the same rows between them, which changes the sizes of the pages.
             ["Messaging:RelayWorkers"] = "1",
         });
 
     public async Task DisposeAsync() => await _service.DisposeAsync();
 
     [Fact]
-    public async Task Services_get_bundles_and_other_subscribers_single_messages_even_after_a_reconnect()
+    public async Task Services_get_pages_and_other_subscribers_single_messages_even_after_a_reconnect()
     {
         await using var channel = await Broker.OpenChannelAsync(default);
         await channel.QueueDeclareAsync("shop", durable: true, exclusive: false, autoDelete: false);
-        await AwaitFilterAsync();
         var bus = _service.Services.GetRequiredService<IBusControl>();
         await bus.StopAsync();
         await bus.StartAsync();
-        await AwaitFilterAsync();
         await channel.QueueBindAsync("shop", Exchange, string.Empty);
 
         var sent = await PublishAsync("many", 250);
@@ -71,7 +64,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
         sent = [.. sent, .. await PublishAsync("few", 3)];
         await AwaitOrdersAsync(253);
 
-        Assert.Equal([1, 1, 1, 50, 100, 100], _deliveries.Sizes.Order());
+        Assert.Equal([1, 1, 1, 250], _deliveries.Sizes.Order());
         var received = new List<Guid>();
         while (await channel.BasicGetAsync("shop", autoAck: true) is { } delivery)
         {
@@ -82,7 +75,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task A_message_that_fails_in_a_bundle_is_parked_alone_under_its_own_id()
+    public async Task A_message_that_fails_in_a_page_is_parked_alone_under_its_own_id()
     {
         await ExecuteAsync("alter table order_lines add constraint trial check (order_id <> 'order-7')");
 
@@ -99,10 +92,9 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task In_flight_messages_count_as_waiting_and_other_routing_keys_are_delivered()
+    public async Task In_flight_messages_count_as_waiting()
     {
         using var client = _service.CreateClient();
-        await AwaitFilterAsync();
         await using (var connection = await Database.OpenConnectionAsync())
         {
             await using var transaction = await connection.BeginTransactionAsync();
@@ -114,66 +106,59 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
         }
 
         await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 0);
-        await _service.Services.GetRequiredService<IBus>().Publish(
-            TeaOrder.Create("own"), context => context.SetRoutingKey("orders.europe"));
-        await AwaitOrdersAsync(32);
     }
 
     [Fact]
-    public async Task A_single_message_does_not_overtake_queued_bundles()
+    public async Task History_is_applied_page_by_page_and_a_live_message_overtakes_it()
     {
-        using var client = _service.CreateClient();
-        await AwaitFilterAsync();
         await using (var connection = await Database.OpenConnectionAsync())
         {
             await using var transaction = await connection.BeginTransactionAsync();
             await connection.ExecuteAsync("lock order_lines in share mode");
-            for (var bundle = 1; bundle <= 7; bundle++)
+            for (var size = 2; size <= 6; size++)
             {
-                await PublishAsync($"order-{bundle}", 4);
-                await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 4 * bundle);
+                await PublishAsync($"order-{size}", size, isBulk: true);
+                await Eventually.ReadAsync(
+                    () => _service.Services.GetRequiredService<Outbox>().ReadBacklogAsync(default),
+                    backlog => backlog.Rows == 0);
             }
 
-            await _service.Services.GetRequiredService<IBus>().Publish(TeaOrder.Create("single"));
-            await PublishAsync("behind", 4);
-            await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 33);
-            Assert.DoesNotContain(1, _deliveries.Sizes);
-        }
-
-        await AwaitOrdersAsync(33);
-    }
-
-    [Fact]
-    public async Task A_single_message_overtakes_the_queued_bundles_of_an_import()
-    {
-        using var client = _service.CreateClient();
-        await AwaitFilterAsync();
-        await using (var connection = await Database.OpenConnectionAsync())
-        {
-            await using var transaction = await connection.BeginTransactionAsync();
-            await connection.ExecuteAsync("lock order_lines in share mode");
-            for (var bundle = 1; bundle <= 7; bundle++)
-            {
-                await PublishAsync($"order-{bundle}", 4, isBulk: true);
-                await Eventually.ReadAsync(() => ReadWaitingAsync(client), waiting => waiting == 4 * bundle);
-            }
-
+            await Eventually.BeTrueAsync(() => !_deliveries.Sizes.IsEmpty);
             await PublishAsync("single", 1);
-            await Eventually.ReadAsync(
-                () => Task.FromResult(string.Join(' ', _deliveries.Sizes.Order())), sizes => sizes == "1 4 4 4 4 4 4");
+            await Eventually.BeTrueAsync(() => _deliveries.Sizes.Contains(1));
         }
 
-        await AwaitOrdersAsync(29);
+        await AwaitOrdersAsync(21);
+        Assert.Equal([2, 1, 3, 4, 5, 6], _deliveries.Sizes);
     }
 
     [Fact]
-    public async Task An_abandoned_bundle_is_redelivered_singly_and_only_the_unreadable_message_is_parked()
+    public async Task History_waits_for_an_unavailable_database_instead_of_filling_the_live_queue()
+    {
+        // A sequence counts the attempts although they are rolled back.
+        await ExecuteAsync("""
+            create sequence attempts;
+            create function refuse() returns trigger language plpgsql as $$ begin
+                if nextval('attempts') <= 6 then raise exception 'planted' using errcode = '57P03'; end if;
+                return new;
+            end $$;
+            create trigger refuse before insert on order_lines for each row execute function refuse()
+            """);
+
+        await PublishAsync("order", 5, isBulk: true);
+
+        await AwaitOrdersAsync(5);
+        Assert.Equal([5], _deliveries.Sizes);
+    }
+
+    [Fact]
+    public async Task An_abandoned_page_is_redelivered_singly_and_only_the_unreadable_message_is_parked()
     {
         OutboxRow[] rows = [Row("first"), Row("half", """{"orderId":"half","ofLaterVersion":1}"""), Row("last")];
         await using var channel = await Broker.OpenChannelAsync(default);
 
         await channel.BasicPublishAsync(
-            string.Empty, $"{Queue}_error", Envelopes.Wrap(Guid.NewGuid(), rows, DateTimeOffset.UnixEpoch));
+            string.Empty, "forecasting_error", Envelopes.Wrap(Guid.NewGuid(), rows, DateTimeOffset.UnixEpoch));
 
         Assert.Equal(rows[1].MessageId, (await ReadParkedAsync()).GetProperty("messageId").GetGuid());
         await AwaitOrdersAsync(2);
@@ -181,7 +166,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
     }
 
     [Fact]
-    public async Task An_unreadable_message_is_extracted_from_its_bundle_unchanged()
+    public async Task An_unreadable_message_is_extracted_from_its_page_unchanged()
     {
         OutboxRow[] rows = [Row("first"), Row("half", """{"orderId":"half","ofLaterVersion":1}"""), Row("last")];
         await using var channel = await Broker.OpenChannelAsync(default);
@@ -218,15 +203,6 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
         return Assert.Single(errors.GetProperty("items").EnumerateArray());
     }
 
-    // Until the queue's binding is switched, it also gets messages marked as bundled. The broker returns unroutable
-    // messages.
-    private Task AwaitFilterAsync() => Eventually.BeTrueAsync(async () =>
-    {
-        await using var channel = await Broker.OpenChannelAsync(default);
-        var publishing = channel.BasicPublishAsync(Exchange, BundleRoute.Bundled, mandatory: true, "probe"u8.ToArray());
-        return await Record.ExceptionAsync(publishing.AsTask) is PublishException { IsReturn: true };
-    });
-
     private async Task<Guid[]> PublishAsync(string name, int count, bool isBulk = false)
     {
         OutboxMessage[] messages =
@@ -261,7 +237,7 @@ public sealed class BundleTests(Backends backends) : IClassFixture<Backends>, IA
         public Task PreConsume<T>(ConsumeContext<T> context)
             where T : class
         {
-            Sizes.Enqueue(context.Message is Bundle<OrderPlaced> bundle ? bundle.Items.Count : 1);
+            Sizes.Enqueue(context.Message is Page page ? page.Items.Count : 1);
             return Task.CompletedTask;
         }
 

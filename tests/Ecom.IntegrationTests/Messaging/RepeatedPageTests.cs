@@ -3,25 +3,26 @@ using Dapper;
 using Ecom.Contracts.Orders;
 using Ecom.Hosting.Keys;
 using Ecom.IntegrationTests.FeatureStore;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Messaging;
-using Ecom.ServiceDefaults.Messaging.Bundles;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
+using RabbitMQ.Client;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Messaging;
 
 /// <summary>The feature store sums orders, so a duplicate would be visible.</summary>
-public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
+public sealed class RepeatedPageTests(FeatureStoreFixture fixture) : IClassFixture<FeatureStoreFixture>
 {
-    private readonly Guid _bundleId = Guid.NewGuid();
+    private readonly Guid _pageId = Guid.NewGuid();
 
     [Fact]
-    public async Task A_bundle_redelivered_after_half_was_consumed_counts_each_message_once()
+    public async Task A_page_redelivered_after_half_was_consumed_counts_each_message_once()
     {
-        BundleItem[] items = [.. Enumerable.Range(0, 20).Select(Item)];
+        OutboxRow[] items = [.. Enumerable.Range(0, 20).Select(Item)];
 
-        // Simulates a replica that crashed halfway. The messages of a bundle are not consumed in order.
+        // Simulates a replica that crashed halfway. The messages of a page are not consumed in order.
         await DeliverAsync([.. items.Where((_, at) => at % 2 == 1)]);
         Assert.Equal((10, 10, 10), await CountOrdersAsync());
 
@@ -29,20 +30,22 @@ public sealed class RepeatedBundleTests(FeatureStoreFixture fixture) : IClassFix
         Assert.Equal((20, 20, 20), await CountOrdersAsync());
     }
 
-    private static BundleItem Item(int number)
+    private static OutboxRow Item(int number)
     {
         var order = TeaOrder.Create($"order-{number}") with
         {
             CustomerId = "ann",
             PlacedAt = FeatureStoreFixture.Now.AddHours(-1),
         };
-        return new BundleItem(order.EventId, JsonElement.Parse(Outbox.Serialize(order)));
+        return new OutboxRow(order.EventId, typeof(OrderPlaced).AssemblyQualifiedName!, Outbox.Serialize(order), null);
     }
 
-    private async Task DeliverAsync(BundleItem[] items)
+    private async Task DeliverAsync(OutboxRow[] items)
     {
-        await fixture.PublishAsync(
-            _bundleId, new Bundle<OrderPlaced>(Envelopes.GetExchange(typeof(OrderPlaced)), items));
+        await using var channel = await fixture.First.Services.GetRequiredService<Broker>().OpenChannelAsync(default);
+        await channel.BasicPublishAsync(
+            string.Empty, "feature-store-history", Envelopes.Wrap(_pageId, items, FeatureStoreFixture.Now));
+        await Quiet.SettleAsync(fixture.First);
         await fixture.QuiesceAsync();
     }
 
