@@ -117,7 +117,14 @@ public static class ServiceDefaults
         var jobs = app.Services.GetRequiredService<JobWaker>();
         app.Services.GetRequiredService<Shop>().Changing += _ => jobs.WakeAll();
         app.Use(next => context =>
-            HttpMethods.IsGet(context.Request.Method) ? next(context) : WriteAsync(next, context));
+        {
+            if (TelemetryExtensions.IsBusiness(context))
+            {
+                jobs.NotifyActive();
+            }
+
+            return HttpMethods.IsGet(context.Request.Method) ? next(context) : WriteAsync(next, context);
+        });
 
         async Task WriteAsync(RequestDelegate next, HttpContext context)
         {

@@ -13,6 +13,8 @@ internal sealed class ShopFile(StoredShop stored, IConfiguration configuration, 
 {
     private string? _loadedText;
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     /// <summary>Binds the stored settings or else the file, and overrides them with the configuration.</summary>
     public static void Bind(ShopOptions options, IConfiguration configuration, StoredShop stored)
     {

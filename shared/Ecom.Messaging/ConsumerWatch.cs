@@ -18,6 +18,7 @@ internal sealed partial class ConsumerWatch(
     IBusControl bus,
     IHostApplicationLifetime lifetime,
     IOptions<MessagingOptions> options,
+    JobWaker jobs,
     TimeProvider clock,
     ILogger<ConsumerWatch> logger) : BackgroundService
 {
@@ -59,6 +60,12 @@ internal sealed partial class ConsumerWatch(
                 {
                     LogCheckFailed(error.Message);
                 }
+            }
+
+            // The health checks of an idle service would report this late.
+            if (since is not null || outage.IsOngoing)
+            {
+                jobs.NotifyActive();
             }
         }
     }

@@ -27,6 +27,8 @@ internal sealed class WebhookJob(
 
     public override IReadOnlyList<string> Tables => ["webhooks", "webhook_deliveries", feed.Events];
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         await PruneIfDueAsync(cancellation);

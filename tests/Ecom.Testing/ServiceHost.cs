@@ -87,6 +87,9 @@ public sealed class ServiceHost : IAsyncDisposable
         builder.Services.Remove(builder.Services.FirstOrDefault(one => one.ImplementationType == typeof(IdleMemory))!);
         builder.Logging.AddProvider(new ServiceLog()).AddFilter<ServiceLog>("Ecom", LogLevel.Information);
         var app = builder.Build();
+
+        // Otherwise a test would depend on how long its service has waited for it.
+        app.Services.GetService<JobWaker>()?.IdleAfter = TimeSpan.MaxValue;
         map(app);
         try
         {

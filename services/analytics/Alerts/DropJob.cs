@@ -17,6 +17,8 @@ internal sealed class DropJob(
 
     private DateTimeOffset? _suspectedAt;
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     internal async Task CheckAsync(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();

@@ -15,6 +15,8 @@ internal sealed class SamplingJob(
 
     private long _sampledMinute;
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();

@@ -25,6 +25,8 @@ internal sealed partial class DeliveryJob(
 
     public override IReadOnlyList<string> Tables => ["notifications", "password_requests"];
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     /// <summary>Makes one attempt. Sending cannot be cancelled, because its outcome would then be unknown.</summary>
     /// <returns>Why it failed, or null.</returns>
     public async Task<string?> DeliverAsync(DueNotification due, CancellationToken cancellation)

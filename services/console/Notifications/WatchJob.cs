@@ -22,6 +22,8 @@ internal sealed partial class WatchJob(
 {
     private readonly ConcurrentDictionary<string, bool> _unavailable = [];
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var now = clock.GetUtcNow();

@@ -6,5 +6,7 @@ namespace Ecom.Ingestion.Operations;
 internal sealed class ShopFileWatch(ShopPublisher publisher, ILogger<ShopFileWatch> logger)
     : PollingCache("the shop's file", TimeSpan.FromSeconds(2), logger)
 {
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     protected override Task RefreshAsync(CancellationToken cancellation) => publisher.CheckFileAsync(cancellation);
 }

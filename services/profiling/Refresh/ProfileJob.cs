@@ -28,6 +28,8 @@ internal sealed class ProfileJob(
     // Customers also enter and leave audiences as time passes.
     protected override TimeSpan MaxInterval => TimeSpan.FromSeconds(10);
 
+    protected override TimeSpan IdleInterval => TimeSpan.FromSeconds(50);
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         bool hasMore;

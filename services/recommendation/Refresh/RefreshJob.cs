@@ -52,6 +52,8 @@ internal sealed partial class RefreshJob(
     // Each run saves a checkpoint, and an old one cannot be replayed from.
     protected override TimeSpan MaxInterval => TimeSpan.FromSeconds(20);
 
+    protected override TimeSpan IdleInterval => TimeSpan.FromMinutes(1);
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await epochs.TryReadPrimariesAsync() is not { } reading)

@@ -29,6 +29,8 @@ internal sealed partial class RunQueue(
 
     public override IReadOnlyList<string> Tables => ["runs"];
 
+    protected override bool IsBusy => !_active.IsEmpty;
+
     // A worker that claims a run changes the table, which starts the next worker.
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {

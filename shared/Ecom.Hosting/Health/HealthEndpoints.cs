@@ -20,8 +20,7 @@ internal static class HealthEndpoints
     public static void AddHealth(this WebApplicationBuilder builder)
     {
         builder.Services.AddHealthChecks().AddCheck<JobCheck>("jobs", tags: ["ready"]);
-        builder.Services.AddSingleton<IHealthCheckPublisher, HealthChangeLogger>();
-        builder.Services.AddSingleton<IHealthCheckPublisher, HealthMetrics>();
+        builder.Services.AddSingleton<HealthChangeLogger>().AddSingleton<HealthMetrics>().AddHostedService<HealthJob>();
         builder.Services.PostConfigure<HealthCheckServiceOptions>(options =>
         {
             // A report that takes 30 seconds is not published, so a hanging check would leave the metrics healthy.
@@ -30,12 +29,8 @@ internal static class HealthEndpoints
                 check.Timeout = TimeSpan.FromSeconds(25);
             }
         });
-        builder.Services.Configure<HealthCheckPublisherOptions>(options =>
-        {
-            // A starting service has started its consumers by then.
-            options.Delay = TimeSpan.FromSeconds(30);
-            options.Predicate = check => IsShown(check) && !check.Tags.Contains("masstransit");
-        });
+        builder.Services.Configure<HealthCheckPublisherOptions>(
+            options => options.Predicate = check => IsShown(check) && !check.Tags.Contains("masstransit"));
         builder.Logging.AddFilter("Microsoft.Extensions.Diagnostics.HealthChecks", LogLevel.None);
     }
 

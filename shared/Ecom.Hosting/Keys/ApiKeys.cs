@@ -30,6 +30,9 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     /// </summary>
     public override string? Failure => base.Failure ?? _badEntries;
 
+    /// <inheritdoc />
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     /// <summary>Finds a key in constant time, regardless of which hash matches.</summary>
     /// <returns>Null if no client has this key.</returns>
     public ApiKey? Find(string key) => FindByHash(SHA256.HashData(Encoding.UTF8.GetBytes(key)));

@@ -14,9 +14,17 @@ namespace Ecom.Storage.Jobs;
 /// </remarks>
 public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
 {
+    /// <summary>Extends leases, and selects the names of those that this replica still owns.</summary>
+    internal const string Renew = """
+        update leases set expires_at = now() + @duration where name = any(@names) and owner = @Instance returning name
+        """;
+
     private readonly Lock _lock = new();
     private readonly List<Lease> _held = [];
     private readonly HashSet<TimeSpan> _renewed = [];
+
+    /// <summary>Whether the watch of an idle replica renews the leases of its jobs, so that no timer has to.</summary>
+    internal bool AreRenewedByWatch { get; set; }
 
     /// <summary>Acquires the lease if it is free or has expired according to the database's clock.</summary>
     /// <returns>Null when another replica holds it.</returns>
@@ -57,10 +65,13 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
     /// </summary>
     internal async Task RenewAsync(TimeSpan duration)
     {
-        const string Sql = """
-            update leases set expires_at = now() + @duration where name = any(@names) and owner = @Owner returning name
-            """;
+        using var timeout = new CancellationTokenSource(duration / 3);
+        await RenewAsync(duration, arguments => WriteAsync(Renew, arguments, timeout.Token));
+    }
 
+    /// <summary>Renews them through a function that runs <see cref="Renew"/> with the given arguments.</summary>
+    internal async Task RenewAsync(TimeSpan duration, Func<object, Task<List<string>>> send)
+    {
         Lease[] held;
         lock (_lock)
         {
@@ -69,8 +80,7 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
 
         var names = Array.ConvertAll(held, lease => lease.Name);
         var requestedAt = Stopwatch.GetTimestamp();
-        using var timeout = new CancellationTokenSource(duration / 3);
-        var renewed = await WriteAsync(Sql, new { names, Owner = identity.Instance, duration }, timeout.Token);
+        var renewed = await send(new { names, identity.Instance, duration });
         foreach (var lease in held)
         {
             if (renewed.Contains(lease.Name))
@@ -112,8 +122,11 @@ public sealed class Leases(NpgsqlDataSource database, ServiceIdentity identity)
         using var timer = new PeriodicTimer(duration / 3);
         while (await timer.WaitForNextTickAsync() && ShouldKeepRenewing(duration))
         {
-            // Leases that are not renewed expire, and their holders report the database error.
-            await RenewAsync(duration).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!AreRenewedByWatch || duration != LeasedJob.LeaseDuration)
+            {
+                // Leases that are not renewed expire, and their holders report the database error.
+                await RenewAsync(duration).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
         }
     }
 

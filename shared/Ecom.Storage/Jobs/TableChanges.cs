@@ -21,6 +21,9 @@ internal sealed class TableChanges(JobWaker jobs)
 
     private HashSet<(string Table, string Version)> _known = [];
 
+    /// <summary>Whether another replica holds a lease.</summary>
+    public bool HasOtherReplicas => _known.Any(one => one is ("leases", not ""));
+
     /// <returns>Whether a table has changed.</returns>
     public bool Apply(IEnumerable<(string Table, string Version)> versions)
     {

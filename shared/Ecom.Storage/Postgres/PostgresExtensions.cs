@@ -56,6 +56,7 @@ public static class PostgresExtensions
             services.GetRequiredService<CursorGuard>(),
             services.GetRequiredService<NpgsqlDataSource>(),
             services.GetRequiredService<ServiceIdentity>(),
+            services.GetRequiredService<Leases>(),
             services.GetRequiredService<JobWaker>()));
         builder.Services.AddHostedService(services => services.GetRequiredService<PostgresWatch>());
         builder.Services.AddSingleton(CursorFeed.FromColumn("merged_customers", "number"));
@@ -68,7 +69,7 @@ public static class PostgresExtensions
         builder.Services.AddExceptionHandler<StorageExceptionHandler>();
         builder.Services.AddSingleton<AuditStore>();
         builder.Services.AddSingleton(new DefaultEndpoints(AuditEndpoints.Map));
-        builder.Services.AddSingleton<Leases>();
+        builder.Services.AddSingleton<Leases>().AddHostedService<Presence>();
         builder.Services.AddOptions<RetentionOptions>().BindSettings(RetentionOptions.Section);
         builder.Services.AddHosted<MessageRetention>();
         builder.Services.AddSingleton(

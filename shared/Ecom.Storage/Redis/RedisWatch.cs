@@ -9,6 +9,8 @@ internal sealed class RedisWatch(RedisEpoch epochs, JobWaker jobs, ILogger<Redis
 {
     private string? _epoch;
 
+    protected override TimeSpan IdleInterval => TimeSpan.FromSeconds(10);
+
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var reading = await epochs.TryReadPrimariesAsync();

@@ -18,6 +18,7 @@ internal sealed class SettingsFollower(
     string ownerAddress,
     NpgsqlDataSource database,
     IOptions<ApiKeyOptions> keys,
+    JobWaker jobs,
     IServiceProvider services,
     ILogger<SettingsFollower> logger)
     : PollingCache($"{settings.Description} from the {settings.Owner} service", TimeSpan.FromSeconds(2), logger)
@@ -43,6 +44,11 @@ internal sealed class SettingsFollower(
 
     /// <summary>The settings that this process has not received from their owner yet, or null.</summary>
     public SharedSettings? Pending => _version is null ? settings : null;
+
+    // A cycle only waits for the owner.
+    protected override bool IsBusy => false;
+
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
 
     // A service that cannot read its copy must not start, because it would accept revoked keys.
     public override async Task StartAsync(CancellationToken cancellationToken)
@@ -87,6 +93,7 @@ internal sealed class SettingsFollower(
             finally
             {
                 settings.Apply(services, json);
+                jobs.NotifyWritten();
             }
         }
 

@@ -114,7 +114,7 @@ public sealed class StorageTlsTests(Backends backends) : IClassFixture<Backends>
                 ? builder.AddRedis(hasFallback: true)
                 : builder.AddPostgres(typeof(StorageTlsTests).Assembly);
             builder.Services.Configure<HealthCheckPublisherOptions>(
-                logging => logging.Delay = logging.Period = TimeSpan.FromSeconds(1));
+                logging => logging.Period = TimeSpan.FromSeconds(1));
         },
         app => app.MapServiceDefaults(),
         new Dictionary<string, string?> { [$"ConnectionStrings:{server}"] = address });

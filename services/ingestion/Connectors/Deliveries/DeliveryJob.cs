@@ -30,6 +30,8 @@ internal sealed class DeliveryJob(
 
     public override IReadOnlyList<string> Tables => ["connectors", "connector_deliveries"];
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     /// <summary>Looks for pending deliveries now.</summary>
     public void Notify() => Wake();
 

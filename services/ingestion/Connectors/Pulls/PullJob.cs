@@ -31,6 +31,8 @@ internal sealed partial class PullJob(
 
     public override IReadOnlyList<string> Tables => ["connectors", "connector_deliveries"];
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     /// <summary>Looks for due pulls now.</summary>
     public void Notify() => Wake();
 

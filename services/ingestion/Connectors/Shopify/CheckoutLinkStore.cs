@@ -59,20 +59,17 @@ internal sealed class CheckoutLinkStore(NpgsqlDataSource database, CorrectionWri
 }
 
 /// <summary>Links the checkouts that Shopify's pixel has reported to their orders.</summary>
+/// <remarks>It watches no table, because the event log changes all the time.</remarks>
 internal sealed class CheckoutLinkJob(
     ConnectorStore connectors, CheckoutLinkStore links, Leases leases, ILogger<CheckoutLinkJob> logger)
     : LeasedJob("checkout-links", TimeSpan.FromSeconds(10), leases, logger)
 {
-    public override IReadOnlyList<string> Tables => ["connectors"];
-
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         foreach (var connector in await connectors.ListAsync(cancellation))
         {
             if (connector is { Protocol: ShopifyProtocol, Settings.Paused: false })
             {
-                // The event log is not watched, because it changes all the time.
-                RunAgain();
                 await links.LinkAsync(connector, cancellation);
             }
         }

@@ -14,6 +14,8 @@ internal sealed class DestinationJob(
     // A tool is also read at intervals, and failed steps are retried.
     protected override TimeSpan MaxInterval => TimeSpan.FromSeconds(10);
 
+    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await pause.IsPausedAsync(cancellation))
