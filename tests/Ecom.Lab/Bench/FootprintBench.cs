@@ -11,7 +11,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
     private const double KibibytesPerMebibyte = 1024;
     private static readonly TimeSpan _settle = TimeSpan.FromSeconds(30);
 
-    // An idle job runs once a minute.
+    // A service is idle after a minute without work. Its few jobs that stay awake run once a minute.
     private static readonly TimeSpan _window = TimeSpan.FromMinutes(1);
 
     /// <summary>Seconds from starting until every service is ready.</summary>
@@ -28,6 +28,7 @@ internal sealed class FootprintBench(InstanceDirectory instance)
         report("waiting until the system is idle, then measuring");
         var meter = new CpuMeter(instance);
         await meter.IdleAsync(cancellation);
+        await Task.Delay(_window, cancellation);
         var before = await InstanceDatabase.CountTransactionsAsync(instance, cancellation);
         var cores = await meter.CoresAsync(_window, cancellation);
         var transactions = await InstanceDatabase.CountTransactionsAsync(instance, cancellation) - before;
