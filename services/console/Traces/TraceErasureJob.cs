@@ -22,6 +22,8 @@ internal sealed class TraceErasureJob(
 
     private DateTimeOffset? _since;
 
+    protected override TimeSpan IdleInterval => TimeSpan.FromSeconds(30);
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         using var untraced = SuppressInstrumentationScope.Begin();

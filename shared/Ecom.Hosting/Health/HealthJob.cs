@@ -15,6 +15,8 @@ internal sealed class HealthJob(
     HealthMetrics metrics,
     IOptions<HealthCheckPublisherOptions> options) : Job(options.Value.Period)
 {
+    protected override TimeSpan IdleInterval => TimeSpan.FromMinutes(2);
+
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         while (await WaitAsync(stoppingToken))

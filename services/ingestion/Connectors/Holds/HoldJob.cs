@@ -26,6 +26,8 @@ internal sealed class HoldJob(
 
     public override IReadOnlyList<string> Tables => ["connectors", "order_holds"];
 
+    protected override TimeSpan IdleInterval => TimeSpan.FromMinutes(1);
+
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await pause.IsPausedAsync(cancellation))
