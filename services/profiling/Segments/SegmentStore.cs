@@ -19,23 +19,17 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
           and not exists (select from known_fraud f where f.customer_id = profiles.customer_id)
         """;
 
-    /// <summary>
-    /// Makes a promoted segmentation the current one and marks every customer. An older promotion is ignored.
-    /// </summary>
+    /// <summary>Makes a promoted segmentation the current one. An older promotion is ignored.</summary>
+    /// <remarks>Customers are marked once it is loaded, because they would otherwise be refreshed without it.</remarks>
     public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
     {
         const string Sql = """
-            with switched as (
-                insert into segment_models (model_version, artefact_path, artefact_sha256, promoted_at)
-                values (@Version, @ArtefactPath, @ArtefactSha256, @PromotedAt)
-                on conflict (only_row) do update
-                set model_version = excluded.model_version, artefact_path = excluded.artefact_path,
-                    artefact_sha256 = excluded.artefact_sha256, promoted_at = excluded.promoted_at
-                where segment_models.promoted_at < excluded.promoted_at
-                returning 1
-            )
-            insert into changed_customers (customer_id, live, visit)
-            select customer_id, false, false from customers where exists (select from switched)
+            insert into segment_models (model_version, artefact_path, artefact_sha256, promoted_at)
+            values (@Version, @ArtefactPath, @ArtefactSha256, @PromotedAt)
+            on conflict (only_row) do update
+            set model_version = excluded.model_version, artefact_path = excluded.artefact_path,
+                artefact_sha256 = excluded.artefact_sha256, promoted_at = excluded.promoted_at
+            where segment_models.promoted_at < excluded.promoted_at
             """;
 
         await database.ExecuteAsync(
