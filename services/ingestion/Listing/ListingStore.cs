@@ -64,7 +64,7 @@ internal sealed class ListingStore(NpgsqlDataSource database, CorrectionWriter c
     {
         // A few products that were sent by hand are no catalogue.
         const string HasCatalogue = """
-            select count(*) filter (where not is_from_orders) >= least(20, greatest(1, count(*) / 5))
+            select count(*) filter (where not is_from_orders) >= least(@MinCatalogue, greatest(1, count(*) / 5))
             from products where active and type = 'goods'
             """;
         const string Outdated = $"""
@@ -73,7 +73,8 @@ internal sealed class ListingStore(NpgsqlDataSource database, CorrectionWriter c
                 or (listing_version < version and (backorders_allowed or not {ProductRow.IsListedSql}))
             """;
 
-        var hasCatalogue = await database.ExecuteScalarAsync<bool>(HasCatalogue, null, cancellation);
+        var hasCatalogue =
+            await database.ExecuteScalarAsync<bool>(HasCatalogue, new { ProductStore.MinCatalogue }, cancellation);
         var (addOns, ordered) = await ReadAddOnsAsync(cancellation);
         var ids = ordered.Where(row => Infer(row).Inference != row.Inference).Select(row => row.ProductId)
             .Union(await database.QueryAsync<string>(Outdated, new { hasCatalogue }, cancellation));

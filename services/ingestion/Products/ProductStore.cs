@@ -13,6 +13,9 @@ namespace Ecom.Ingestion.Products;
 /// </summary>
 internal static class ProductStore
 {
+    /// <summary>This many products are a catalogue, however many others only orders name.</summary>
+    public const int MinCatalogue = 20;
+
     private const string Columns = """
         version, event_id, name, names, type, group_id, group_name, options, brand, category, other_categories,
         description, image_url, url, price_minor, price_currency, cost_minor, cost_currency, stock, stock_told_at,
@@ -54,6 +57,8 @@ internal static class ProductStore
         var products = await LockAsync(connection, ids, cancellation);
         var added = changes.Select(change => change.Sent).Where(sent => !products.ContainsKey(sent.ProductId));
         var choices = await ReadGroupChoicesAsync(connection, added, cancellation);
+        var isUnlisted = changes.Any(one => one.Event.Read.ProductUpdate!.IsFromOrders)
+            && await HasCatalogueAsync(connection, cancellation);
         var modified = new HashSet<string>();
         foreach (var (pending, sent) in changes)
         {
@@ -62,6 +67,9 @@ internal static class ProductStore
                 ProductId = sent.ProductId,
                 Name = sent.Name,
                 ListedChoice = choices.GetValueOrDefault(sent.Group ?? ""),
+
+                // ListingJob would find the same, and publish the product a second time.
+                Inference = isUnlisted && pending.Read.ProductUpdate!.IsFromOrders ? ListingReasons.OrdersOnly : null,
             };
             var next = new ProductMerge(stored, sent, pending.Read.ProductUpdate!).Apply(out var hasNewDetails);
             if (ProductRules.Check(next, products) is { } rejection)
@@ -110,6 +118,16 @@ internal static class ProductStore
             Kind = nameof(ProductChanged),
             Message = row.ToMessage(cause.ReceivedAt, money),
         });
+    }
+
+    private static Task<bool> HasCatalogueAsync(NpgsqlConnection connection, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select count(*) = @MinCatalogue
+            from (select from products where active and type = 'goods' and not is_from_orders limit @MinCatalogue) sent
+            """;
+
+        return connection.ExecuteScalarAsync<bool>(Sql, new { MinCatalogue }, cancellation);
     }
 
     // A later report converts a foreign price at a later rate.

@@ -1,5 +1,6 @@
 using Dapper;
 using Ecom.Ingestion.Listing;
+using Ecom.Ingestion.Products;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -54,6 +55,23 @@ public sealed class ListingTests(IngestionFixture ingestion)
         Assert.Equal("coat-m choice, coat-l choice", await ListUnlistedAsync(service));
 
         Task<Reply> ChooseAsync(string json) => IngestionFixture.SendAsync(service, "/v1/listing", json, "ops");
+    }
+
+    [Fact]
+    public async Task Beside_a_catalogue_a_product_that_only_orders_name_is_unlisted_from_its_first_version()
+    {
+        var database = await ingestion.CreateDatabaseAsync();
+        await using var service = await ingestion.StartOnAsync(database);
+        for (var number = 0; number < ProductStore.MinCatalogue; number++)
+        {
+            await PutAsync(service, $"mug-{number}", """{"name": "Mug"}""");
+        }
+
+        await PutAsync(service, "vest", """{"name": "Vest", "from_orders": true}""");
+
+        Assert.Equal("vest orders_only", await ListUnlistedAsync(service));
+        await using var connection = new NpgsqlConnection(database.ConnectionString);
+        Assert.Equal(1, await connection.ExecuteScalarAsync<long>("select max(version) from products"));
     }
 
     [Fact]
