@@ -165,6 +165,7 @@ internal sealed partial class RunExecution(
         var progress = new RunProgress(0, "starting");
         var training = process.RunAsync(
             task,
+            sharesProcess: run.RequestedBy == "import",
             report =>
             {
                 if (report is { Progress: { } share, Stage: { } begun })

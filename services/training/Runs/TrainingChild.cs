@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Sockets;
 using System.Text.Json;
+using System.Threading.Channels;
 using Ecom.Hosting.Http;
 using Ecom.Training.Data;
 using Ecom.Training.DataChecks;
@@ -10,8 +11,8 @@ using Ecom.Training.Trainers;
 namespace Ecom.Training.Runs;
 
 /// <summary>
-/// The entry point of the training process, which has no bus, web server or database. It reads its task from standard
-/// input and its data from the owning service, and produces an artefact and a result.
+/// The entry point of the training process, which has no bus, web server or database. It reads tasks from standard
+/// input and their data from the owning service, and produces an artefact and a result for each. A failure ends it.
 /// </summary>
 internal static class TrainingChild
 {
@@ -29,18 +30,15 @@ internal static class TrainingChild
 
         var progress = new TrainingProgress(Console.OpenStandardOutput());
         using var input = new StreamReader(Console.OpenStandardInput());
-        var line = await input.ReadLineAsync();
-        if (line is null || JsonSerializer.Deserialize<TrainingTask>(line, JsonSerializerOptions.Web) is not { } task)
-        {
-            progress.Fail("Standard input has no task: this command is for the training service itself.");
-            return Failed;
-        }
-
-        _ = Task.Run(() => EndWithParentAsync(input));
+        var lines = Channel.CreateUnbounded<string>();
+        _ = Task.Run(() => ReadUntilParentEndsAsync(input, lines.Writer));
         try
         {
-            progress.Finish(await TrainAsync(task, progress));
-            return 0;
+            while (JsonSerializer.Deserialize<TrainingTask>(await lines.Reader.ReadAsync(), JsonSerializerOptions.Web)
+                is { } task)
+            {
+                progress.Finish(await TrainAsync(task, progress));
+            }
         }
         catch (Exception error) when (error is TrainingException or TrainerOptionsException)
         {
@@ -104,10 +102,11 @@ internal static class TrainingChild
 
     // Standard input closes whenever the parent dies. Another replica then takes over the run, and no one would receive
     // this process's result.
-    private static async Task EndWithParentAsync(StreamReader input)
+    private static async Task ReadUntilParentEndsAsync(StreamReader input, ChannelWriter<string> lines)
     {
-        while (await input.ReadLineAsync() is not null)
+        while (await input.ReadLineAsync() is { } line)
         {
+            await lines.WriteAsync(line);
         }
 
         using var self = Process.GetCurrentProcess();

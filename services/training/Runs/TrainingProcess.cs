@@ -17,32 +17,47 @@ namespace Ecom.Training.Runs;
 internal sealed record ProcessOutcome(TrainingResult? Result, string? Error, bool IsStoppedByChecks = false);
 
 /// <summary>
-/// Starts this service's executable as a child process for one run, monitors it, and kills it on request.
+/// Starts this service's executable as a child process, monitors a run in it, and kills it on request.
 /// </summary>
+/// <remarks>The first runs after an import pass on their process, whose code is then already compiled.</remarks>
 internal sealed class TrainingProcess(
     IConfiguration configuration, IOptions<TrainingOptions> options, IOptions<ApiKeyOptions> keys)
 {
+    private static readonly TimeSpan _maxIdle = TimeSpan.FromSeconds(3);
+
+    private Child? _idle;
+
     /// <summary>Runs a task to its end.</summary>
     /// <param name="task">The task to run.</param>
+    /// <param name="sharesProcess">Whether it may use the process of a run that has just succeeded.</param>
     /// <param name="onReport">Called on another thread for each report.</param>
     /// <param name="log">Receives the output of the process.</param>
     /// <param name="cancellation">Kills the process and its children.</param>
     /// <exception cref="OperationCanceledException">It was killed.</exception>
     public async Task<ProcessOutcome> RunAsync(
-        TrainingTask task, Action<TrainingReport> onReport, LogTail log, CancellationToken cancellation)
+        TrainingTask task,
+        bool sharesProcess,
+        Action<TrainingReport> onReport,
+        LogTail log,
+        CancellationToken cancellation)
     {
-        using var process = Process.Start(CreateStartInfo("train", "--run", task.RunId.ToString()))
-            ?? throw new InvalidOperationException("The training process did not start.");
+        var child = (sharesProcess ? Interlocked.Exchange(ref _idle, null) : null)
+            ?? new Child(CreateStartInfo("train", "--run", task.RunId.ToString()), log);
+        ProcessOutcome? outcome = null;
         try
         {
-            return await ListenAsync(process, task, onReport, log, cancellation);
+            child.Log = log;
+            return outcome = await ListenAsync(child, task, onReport, cancellation);
         }
         finally
         {
-            if (!process.HasExited)
+            if (sharesProcess && outcome?.Result is not null && Interlocked.CompareExchange(ref _idle, child, null) is null)
             {
-                process.Kill(entireProcessTree: true);
-                await process.WaitForExitAsync(CancellationToken.None);
+                _ = EndIfUnusedAsync(child, log);
+            }
+            else
+            {
+                await child.DisposeAsync();
             }
         }
     }
@@ -84,49 +99,44 @@ internal sealed class TrainingProcess(
         variable.StartsWith("ConnectionStrings__", StringComparison.OrdinalIgnoreCase)
         || variable.StartsWith("Privacy__", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Sends a process its task and reads its reports until it exits.</summary>
-    private static async Task<ProcessOutcome> ListenAsync(
-        Process process,
-        TrainingTask task,
-        Action<TrainingReport> onReport,
-        LogTail log,
-        CancellationToken cancellation)
+    private async Task EndIfUnusedAsync(Child child, LogTail lastRun)
     {
-        var end = new ProcessOutcome(null, null);
-        var lastLine = string.Empty;
-        var errors = ReadLinesAsync(process.StandardError, log.Add, cancellation);
-        var reports = ReadLinesAsync(
-            process.StandardOutput,
-            line =>
-            {
-                if (Parse(line) is not { } report)
-                {
-                    lastLine = line;
-                    log.Add(line);
-                    return;
-                }
-
-                end = report switch
-                {
-                    { Result: { } result } => new(result, null),
-                    { Error: { } error } => new(null, error),
-                    _ => end,
-                };
-                onReport(report);
-            },
-            cancellation);
-        await SendAsync(process, task, cancellation);
-        await Task.WhenAll(errors, reports);
-        await process.WaitForExitAsync(cancellation);
-        return (end, process.ExitCode) switch
+        await Task.Delay(_maxIdle);
+        if (child.Log == lastRun && Interlocked.CompareExchange(ref _idle, null, child) == child)
         {
-            ({ Error: not null }, _) => end,
-            ({ Result: not null }, 0) => end,
-            var (_, code) => new(null, string.Create(
-                CultureInfo.InvariantCulture,
-                $"The training process ended with exit code {code} without a result (137 and 134: likely too little "
-                    + $"memory, see Training:MemoryLimitMegabytes). Read the run's log. {lastLine}").TrimEnd()),
-        };
+            await child.DisposeAsync();
+        }
+    }
+
+    /// <summary>Sends a process its task, and reads its reports until it has a result or exits.</summary>
+    private static async Task<ProcessOutcome> ListenAsync(
+        Child child, TrainingTask task, Action<TrainingReport> onReport, CancellationToken cancellation)
+    {
+        var (process, lastLine) = (child.Process, string.Empty);
+        string? error = null;
+        await SendAsync(process, task, cancellation);
+        while (await process.StandardOutput.ReadLineAsync(cancellation) is { } line)
+        {
+            if (Parse(line) is not { } report)
+            {
+                child.Log.Add(lastLine = line);
+                continue;
+            }
+
+            onReport(report);
+            error = report.Error ?? error;
+            if (report.Result is { } result)
+            {
+                return new(result, null);
+            }
+        }
+
+        // This also waits for the last lines of its errors.
+        await process.WaitForExitAsync(cancellation);
+        return new(null, error ?? string.Create(
+            CultureInfo.InvariantCulture,
+            $"The training process ended with exit code {process.ExitCode} without a result (137 and 134: likely too "
+                + $"little memory, see Training:MemoryLimitMegabytes). Read the run's log. {lastLine}").TrimEnd());
     }
 
     private static async Task SendAsync(Process process, TrainingTask task, CancellationToken cancellation)
@@ -143,15 +153,6 @@ internal sealed class TrainingProcess(
         }
     }
 
-    private static async Task ReadLinesAsync(
-        StreamReader reader, Action<string> onLine, CancellationToken cancellation)
-    {
-        while (await reader.ReadLineAsync(cancellation) is { } line)
-        {
-            onLine(line);
-        }
-    }
-
     private static TrainingReport? Parse(string line)
     {
         try
@@ -163,6 +164,36 @@ internal sealed class TrainingProcess(
         catch (JsonException)
         {
             return null;
+        }
+    }
+
+    private sealed class Child : IAsyncDisposable
+    {
+        public Child(ProcessStartInfo start, LogTail log)
+        {
+            (Process, Log) = (Process.Start(start)!, log);
+            Process.ErrorDataReceived += (_, output) =>
+            {
+                if (output.Data is { } line)
+                {
+                    Log.Add(line);
+                }
+            };
+            Process.BeginErrorReadLine();
+        }
+
+        public Process Process { get; }
+
+        /// <summary>The log of its latest run.</summary>
+        public LogTail Log { get; set; }
+
+        public async ValueTask DisposeAsync()
+        {
+            using (Process)
+            {
+                Process.Kill(entireProcessTree: true);
+                await Process.WaitForExitAsync(CancellationToken.None);
+            }
         }
     }
 }
