@@ -3,7 +3,7 @@ using Ecom.Storage.Postgres;
 using Ecom.Training;
 using Ecom.Training.Runs;
 
-// The service starts itself as a child process for each run, so that a run can be killed and its memory released.
+// The service starts itself as a child process for its runs, so that a run can be killed and its memory released.
 if (args is ["train", ..])
 {
     CultureInfo.DefaultThreadCurrentCulture = CultureInfo.InvariantCulture;

@@ -50,6 +50,13 @@ public sealed class Outbox(NpgsqlDataSource database)
         await batch.ExecuteNonQueryAsync(cancellation);
     }
 
+    /// <summary>Adds a message that reports no change of this service's tables.</summary>
+    public async Task AddAsync(OutboxMessage message, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await AddAsync(connection, [message], cancellation);
+    }
+
     /// <summary>Adds the insert of messages to a batch. Call <see cref="WakeRelay"/> after the commit.</summary>
     /// <param name="batch">The batch to add the command to.</param>
     /// <param name="messages">The messages, at least one.</param>

@@ -58,7 +58,7 @@ internal sealed class OutboxPublisher(IChannel channel) : IAsyncDisposable
         foreach (var row in rows)
         {
             if (runs is not [.., [var first, ..]] || bytes >= Page.FullBytes
-                || !PageRoutes.IsPaged(first.Exchange) || !PageRoutes.IsPaged(row.Exchange)
+                || !PageRoutes.SharesPage(first.Exchange) || !PageRoutes.SharesPage(row.Exchange)
                 || (!row.IsBulk && first.TraceParent != row.TraceParent))
             {
                 runs.Add([]);

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Ecom.Cli.Services;
-using Ecom.Import.Sending;
 
 namespace Ecom.Cli.Demo;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Services;
-using Ecom.Import.Sending;
 using Microsoft.Extensions.Http.Resilience;
 using Polly;
 

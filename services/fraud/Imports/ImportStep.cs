@@ -1,5 +1,6 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
+using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
 using Ecom.Features;
@@ -16,6 +17,9 @@ internal sealed record ImportStep(ImportedMessage Message, long AtMs)
     public PendingPayment? Payment { get; private init; }
 
     public PaymentDisputed? Dispute { get; private init; }
+
+    /// <summary>The end of an import, which comes after all events that are queued.</summary>
+    public HistoryImported? End { get; private init; }
 
     public IReadOnlyList<ShopEvent> Events { get; private init; } = [];
 
@@ -41,6 +45,7 @@ internal sealed record ImportStep(ImportedMessage Message, long AtMs)
             OrderChanged change => SingleStep(TrustedEvents.From(change)),
             OrderRefunded refund => SingleStep(ShopEvents.From(refund)),
             CustomerIdentified identified => SingleStep(TrustedEvents.From(identified)),
+            HistoryImported end => [new(message, long.MaxValue) { End = end }],
             _ => throw new ArgumentException($"Unsupported message type {message.Type}.", nameof(content)),
         };
 

@@ -1,8 +1,10 @@
+using Ecom.Contracts.Models;
 using Ecom.Features;
 using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Imports;
 using Ecom.Fraud.Labels;
+using Ecom.Messaging;
 using Ecom.Messaging.Failures;
 using Ecom.OnlineState;
 using Ecom.Storage.Jobs;
@@ -26,6 +28,7 @@ internal sealed class ImportJob(
     LabelFeatureWriter labelState,
     Generations generations,
     LateFailures failures,
+    Outbox outbox,
     Leases leases,
     ILogger<ImportJob> logger) : LeasedJob("imports", TimeSpan.FromSeconds(0.5), leases, logger)
 {
@@ -41,7 +44,7 @@ internal sealed class ImportJob(
         while (!IsLost && await queue.ReadAsync(BatchSize, cancellation) is { Messages.Count: > 0 } page)
         {
             var steps = (await ReadStepsAsync(page, cancellation)).ToLookup(step => step.AtMs <= page.UntilMs);
-            foreach (var round in ImportRounds.Split(steps[true], set))
+            foreach (var round in ImportRounds.Split(steps[true].Where(step => step.End is null), set))
             {
                 if (IsLost)
                 {
@@ -49,6 +52,12 @@ internal sealed class ImportJob(
                 }
 
                 await ProcessOrParkAsync(round, cancellation);
+            }
+
+            if (steps[true].Any(step => step.End?.Kinds.Contains("PaymentAttempted") == true))
+            {
+                var stored = new HistoryStored { EventId = Guid.NewGuid(), Kinds = ["PaymentAttempted"] };
+                await outbox.AddAsync(new(stored.EventId, stored) { IsBulk = true }, cancellation);
             }
 
             await queue.AdvanceAsync(page, steps[false], cancellation);

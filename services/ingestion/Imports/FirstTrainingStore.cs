@@ -43,7 +43,7 @@ internal sealed class FirstTrainingStore(
         await using var connection = await database.OpenTransactionAsync(cancellation);
         if (await connection.ExecuteAsync(Sql, new { requestedAt }, cancellation) == 1)
         {
-            await outbox.AddAsync(connection, [new OutboxMessage(message.EventId, message)], cancellation);
+            await outbox.AddAsync(connection, [new(message.EventId, message) { IsBulk = true }], cancellation);
             await connection.CommitAsync(cancellation);
         }
     }

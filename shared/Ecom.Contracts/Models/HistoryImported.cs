@@ -1,6 +1,6 @@
 namespace Ecom.Contracts.Models;
 
-/// <summary>An import or a connector's first pull has ended, and the services have processed its events.</summary>
+/// <summary>An import or a connector's first pull has ended. It follows the last of its events.</summary>
 public sealed record HistoryImported
 {
     /// <summary>The id of this message.</summary>

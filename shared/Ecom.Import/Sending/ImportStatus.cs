@@ -48,7 +48,7 @@ public sealed record ImportStatus
     /// <summary>What has been undone so far; null unless that was requested.</summary>
     public UndoResult? Undo { get; init; }
 
-    /// <summary>Whether the first training is waiting until the services have processed the history.</summary>
+    /// <summary>Whether the first training has yet to be requested from the services.</summary>
     public bool TrainingPending { get; init; }
 }
 

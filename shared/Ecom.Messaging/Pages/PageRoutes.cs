@@ -14,16 +14,22 @@ internal static class PageRoutes
     /// <summary>The header that holds the number of messages in a page.</summary>
     public const string SizeHeader = "Page-Size";
 
+    private const string End = "Ecom.Contracts.Models:History";
+
     // An erasure is never in a page, because ErasureTracking follows it through MassTransit's pipeline.
     private static readonly string[] _paged =
     [
         "Ecom.Contracts.Behaviour:", "Ecom.Contracts.Orders:", "Ecom.Contracts.Payments:", "Ecom.Contracts.Catalogue:",
-        "Ecom.Contracts.Customers:CustomerIdentified", "Ecom.Contracts.Profiles:SegmentsAssigned",
+        "Ecom.Contracts.Customers:CustomerIdentified", "Ecom.Contracts.Profiles:SegmentsAssigned", End,
     ];
 
     /// <summary>Returns whether the messages of an exchange can travel in pages.</summary>
     public static bool IsPaged(string exchange) =>
         Array.Exists(_paged, prefix => exchange.StartsWith(prefix, StringComparison.Ordinal));
+
+    /// <summary>Returns whether a message can share its page. The end of an import must follow the others.</summary>
+    public static bool SharesPage(string exchange) =>
+        IsPaged(exchange) && !exchange.StartsWith(End, StringComparison.Ordinal);
 
     /// <summary>Returns the exchange that passes on a type's messages unless they are also in a page.</summary>
     public static string GetUnpaged(string exchange) => $"{exchange}_unpaged";

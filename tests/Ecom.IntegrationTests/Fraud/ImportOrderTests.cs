@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Dapper;
+using Ecom.Contracts.Models;
 using Ecom.Contracts.Payments;
 using Ecom.Features.Payments;
 using Ecom.Fraud.Decisions;
@@ -43,6 +44,27 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
                 PaymentRisk.Names.Select(name => (paymentId, name, expected[name])),
                 PaymentRisk.Names.Select(name => (paymentId, name, vector[name])));
         }
+    }
+
+    [Fact]
+    public async Task Training_learns_of_an_import_only_after_its_payments_are_scored()
+    {
+        var stored = new TaskCompletionSource<(HistoryStored Message, Decision? Last)>();
+        var listener = fixture.First.Services.GetRequiredService<IBus>().ConnectReceiveEndpoint(queue =>
+            queue.Handler<HistoryStored>(async end => stored.TrySetResult((end.Message, await FindAsync("last")))));
+        await listener.Ready;
+        string[] kinds = ["OrderPlaced", "PaymentAttempted"];
+
+        await PublishAsync([new HistoryImported { EventId = Guid.NewGuid(), ImportedAt = _start, Kinds = kinds }]);
+        await PublishAsync([Payment("last", "ending", day: 900)], before: 1);
+        await AgeAsync(hours: 2, "true");
+
+        await Eventually.BeTrueAsync(() => stored.Task.IsCompleted);
+        var (message, last) = await stored.Task;
+        Assert.Equal(["PaymentAttempted"], message.Kinds);
+        Assert.NotNull(last);
+        await WaitUntilAsync(waiting: 0);
+        await listener.StopAsync();
     }
 
     [Fact]

@@ -60,10 +60,9 @@ public sealed class FirstModelTests(Backends backends) : IClassFixture<Backends>
         await training.TrainAsync("popularity");
         await training.ExecuteAsync($"update runs set requested_by = '{origin}'");
 
-        await training.PublishAsync(new HistoryImported
+        await training.PublishAsync(new HistoryStored
         {
             EventId = Guid.NewGuid(),
-            ImportedAt = DateTimeOffset.UnixEpoch,
             Kinds = ["ProductViewed"],
         });
         await training.ConsumedAsync();

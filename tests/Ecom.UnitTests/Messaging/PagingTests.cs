@@ -33,6 +33,16 @@ public sealed class PagingTests
         Assert.Equal([4, 2], deliveries.Select(some => some.Length));
     }
 
+    [Fact]
+    public void The_end_of_an_import_has_a_page_of_its_own()
+    {
+        OutboxRow[] rows = [.. Rows(Order, 2), .. Rows("Models.HistoryImported", 1), .. Rows(Order, 3)];
+
+        var deliveries = OutboxPublisher.Divide(rows.Select(row => row with { IsBulk = true }));
+
+        Assert.Equal([2, 1, 3], deliveries.Select(some => some.Length));
+    }
+
     private static IEnumerable<OutboxRow> Rows(string type, int count, string? trace = null, int bytes = 2) =>
         Enumerable.Range(0, count)
             .Select(_ => new OutboxRow(Guid.NewGuid(), $"Ecom.Contracts.{type}, Contracts", new byte[bytes], trace));

@@ -7,7 +7,7 @@ using MassTransit;
 namespace Ecom.Training.Runs;
 
 /// <summary>Trains the first models for which the history has data. The inbox makes it idempotent.</summary>
-internal sealed class HistoryImportedConsumer(RunStore runs) : IConsumer<HistoryImported>
+internal sealed class HistoryStoredConsumer(RunStore runs) : IConsumer<HistoryStored>
 {
     // With little data, the blend and the trees may lose to their baselines, so those are trained too.
     private static readonly (string Trainer, string[] Kinds)[] _trainers =
@@ -20,7 +20,7 @@ internal sealed class HistoryImportedConsumer(RunStore runs) : IConsumer<History
         ("fraud-logistic", ["PaymentAttempted"]),
     ];
 
-    public Task Consume(ConsumeContext<HistoryImported> context) => runs.QueueFirstAsync(
+    public Task Consume(ConsumeContext<HistoryStored> context) => runs.QueueFirstAsync(
         InboxEntry.From(context),
         from one in _trainers
         where one.Kinds.Intersect(context.Message.Kinds).Any()

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Ecom.Import.Sending;
+namespace Ecom.Cli.Demo;
 
 /// <summary>Reads from a service's health report how many messages it has yet to process.</summary>
-public static class ServiceBacklog
+internal static class ServiceBacklog
 {
     // A load balancer may never select some replica, because of affinity or because the replica is not ready.
     private const int MaxReadsPerReplica = 5;
