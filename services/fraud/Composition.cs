@@ -179,6 +179,7 @@ internal static class Composition
         services.AddSingleton<EvidenceWriter>().AddSingleton<DisputeStore>().AddSingleton<DisputeAlertWriter>();
         services.AddSingleton<DecisionStore>();
         services.AddSingleton<FeatureReader>();
+        services.AddSingleton<BankResultWriter>();
         services.AddSingleton<FraudEngine>().AddSingleton<RedisFallback>().AddSingleton<KnownFraudReader>();
         services.AddSingleton<VerificationReader>();
         services.AddSingleton<DecisionListReader>().AddSingleton<AssessedPaymentReader>();

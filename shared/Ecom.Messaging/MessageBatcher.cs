@@ -12,7 +12,7 @@ namespace Ecom.Messaging;
 /// <remarks>
 /// <para>
 /// A failed batch is retried message by message, so that only the bad message fails. The class is thread-safe. Create
-/// it once per service and mark its consumers with <see cref="BatchedAttribute"/>.
+/// it once per service, and call it from the <see cref="IProjection"/>.
 /// </para>
 /// <para>
 /// Messages that share a key are written in arrival order, each in a separate batch, without blocking other messages.

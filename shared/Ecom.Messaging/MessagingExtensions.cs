@@ -147,7 +147,12 @@ public static class MessagingExtensions
             services.GetService<IConfigureReceiveEndpoint>()?.Configure(name, queue);
             foreach (var consumer in consumers.Values)
             {
-                consumer.AddTo(queue, services);
+                consumer.AddTo(queue);
+            }
+
+            foreach (var type in services.GetRequiredService<Subscriptions>().Consumers)
+            {
+                queue.ConfigureConsumer(services, type);
             }
         }
     }

@@ -10,9 +10,13 @@ namespace Ecom.Messaging;
 /// <summary>A service's consumers, by the exchange of the message that each one takes.</summary>
 internal sealed class Subscriptions(IEnumerable<Type> consumers)
 {
-    private readonly Dictionary<string, Type[]> _types = consumers
-        .Select(type => (Type[])[type, type.GetInterface(typeof(IConsumer<>).Name)!.GenericTypeArguments[0]])
-        .ToDictionary(types => Envelopes.GetExchange(types[1]));
+    private readonly Dictionary<string, Type[]> _types = (
+        from consumer in consumers
+        from type in consumer.GetInterfaces()
+        where type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IConsumer<>)
+        select (Type[])[consumer, type.GenericTypeArguments[0]]).ToDictionary(types => Envelopes.GetExchange(types[1]));
+
+    public IEnumerable<Type> Consumers => consumers;
 
     public IEnumerable<string> Exchanges => _types.Keys;
 
@@ -29,8 +33,8 @@ internal sealed class Subscriptions(IEnumerable<Type> consumers)
 /// <summary>Passes messages to one consumer in the order of their arrival, whether alone or in a page.</summary>
 internal abstract class Subscription
 {
-    /// <summary>Lets a queue receive the message alone.</summary>
-    public abstract void AddTo(IReceiveEndpointConfigurator queue, IRegistrationContext context);
+    /// <summary>Lets the messages that arrive alone share the limit of those in pages.</summary>
+    public abstract void AddTo(IReceiveEndpointConfigurator queue);
 
     public abstract Task ConsumeAsync(ConsumeContext page, PageItem item, IServiceProvider scope);
 }
@@ -43,13 +47,9 @@ internal sealed class Subscription<TConsumer, T> : Subscription, IFilter<Consume
     private const int Concurrency = 8;
 
     private readonly SemaphoreSlim _slots =
-        new(typeof(TConsumer).IsDefined(typeof(BatchedAttribute), false) ? Page.MaxItems : Concurrency);
+        new(typeof(TConsumer).IsAssignableTo(typeof(IProjection)) ? Page.MaxItems : Concurrency);
 
-    public override void AddTo(IReceiveEndpointConfigurator queue, IRegistrationContext context)
-    {
-        queue.UseFilter(this);
-        queue.ConfigureConsumer<TConsumer>(context);
-    }
+    public override void AddTo(IReceiveEndpointConfigurator queue) => queue.UseFilter(this);
 
     public override Task ConsumeAsync(ConsumeContext page, PageItem item, IServiceProvider scope) => RunAsync(
         () => scope.GetRequiredService<TConsumer>().Consume(new MessageConsumeContext<T>(

@@ -1,12 +1,12 @@
+using Ecom.Messaging.Pages;
+
 namespace Ecom.Messaging;
 
 /// <summary>Collects messages that each replace a row, such as changed products.</summary>
 public static class UpsertBatches
 {
-    private const int MaxRows = 500;
-
     /// <summary>Creates a batcher whose batches name each id once, so that one upsert can write them.</summary>
     public static MessageBatcher<T> Create<T>(
         Func<T, string> getId, Func<IReadOnlyList<T>, CancellationToken, Task> write) =>
-        new(MaxRows, write, message => [getId(message).GetHashCode(StringComparison.Ordinal)]);
+        new(Page.MaxItems, write, message => [getId(message).GetHashCode(StringComparison.Ordinal)]);
 }

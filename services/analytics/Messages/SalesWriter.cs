@@ -6,6 +6,7 @@ using Ecom.Analytics.Visits;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Customers;
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
@@ -18,7 +19,7 @@ namespace Ecom.Analytics.Messages;
 /// </summary>
 internal sealed class SalesWriter
 {
-    private const int MaxBatchSize = 500;
+    private const int MaxBatchSize = Page.MaxItems;
 
     private readonly NpgsqlDataSource _database;
     private readonly ErasedIds _erased;

@@ -2,6 +2,7 @@ using Ecom.Contracts.Payments;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -16,7 +17,7 @@ namespace Ecom.FeatureStore.Events;
 /// </remarks>
 internal sealed class EventWriter
 {
-    private const int MaxMessages = 256;
+    private const int MaxMessages = Page.MaxItems;
 
     // Half of what a queue delivers concurrently, so a backlog is never delayed.
     private const int FlushThreshold = 32;

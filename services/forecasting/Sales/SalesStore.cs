@@ -1,5 +1,6 @@
 using Ecom.Contracts.Orders;
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Shops;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
@@ -20,7 +21,7 @@ internal sealed class SalesStore
     private const string MaxListed = "10";
     private const string CompleteDays = "filter (where day <= @Origin)";
 
-    private const int MaxOrders = 256;
+    private const int MaxOrders = Page.MaxItems;
 
     // The daily sales of a page of products, with the excluded outliers. Without "offset 0", the planner may read the
     // lines of all products for each page. With a join instead of the arrays, it may read a page's lines once per

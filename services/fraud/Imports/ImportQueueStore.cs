@@ -1,5 +1,6 @@
 using Ecom.Features;
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -17,7 +18,7 @@ internal sealed record ImportPage(IReadOnlyList<ImportedMessage> Messages, long 
 /// <remarks>A message is due when no message has arrived for a moment, or when it has waited a few seconds.</remarks>
 internal sealed class ImportQueueStore
 {
-    private const int MaxBatchSize = 256;
+    private const int MaxBatchSize = Page.MaxItems;
     private readonly NpgsqlDataSource _database;
     private readonly FeatureSet _set;
     private readonly FraudOptions _options;

@@ -4,6 +4,7 @@ using Ecom.Contracts.Orders;
 using Ecom.Features;
 using Ecom.Ledger;
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Profiling.Events;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
@@ -20,7 +21,7 @@ namespace Ecom.Profiling.Behaviour;
 /// </summary>
 internal sealed class CustomerHistoryWriter
 {
-    private const int MaxBatchSize = 256;
+    private const int MaxBatchSize = Page.MaxItems;
 
     // Profiles are refreshed twice a second, so visits can wait this long to be merged into one change per customer.
     private static readonly TimeSpan _batchDelay = TimeSpan.FromMilliseconds(250);

@@ -1,4 +1,5 @@
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Orders;
@@ -13,7 +14,7 @@ internal sealed class VisitorStore
     /// <summary>Matches the rows of <c>visitor_products</c> whose product is hidden or rated poorly.</summary>
     public const string IsDisliked = "(hidden or coalesce(rating < 3, false))";
 
-    private const int MaxMessages = 256;
+    private const int MaxMessages = Page.MaxItems;
     private static readonly TimeSpan _batchDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly NpgsqlDataSource _database;

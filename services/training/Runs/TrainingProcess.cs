@@ -51,7 +51,8 @@ internal sealed class TrainingProcess(
         }
         finally
         {
-            if (sharesProcess && outcome?.Result is not null && Interlocked.CompareExchange(ref _idle, child, null) is null)
+            if (sharesProcess && outcome?.Result is not null
+                && Interlocked.CompareExchange(ref _idle, child, null) is null)
             {
                 _ = EndIfUnusedAsync(child, log);
             }

@@ -146,7 +146,8 @@ public sealed class ErasureProofTests(DemoShop shop)
         };
         var queue = await consumer.Channel.QueueDeclareAsync();
         var consumed = ServiceDefinition.All.SelectMany(service => Assembly.Load(service.Assembly).GetTypes())
-            .Select(type => type.GetInterface("IConsumer`1")?.GenericTypeArguments[0]).OfType<Type>();
+            .SelectMany(type => type.GetInterfaces()).Where(type => type.Name == "IConsumer`1")
+            .Select(type => type.GenericTypeArguments[0]);
         foreach (var exchange in consumed.Select(Envelopes.GetExchange).Distinct())
         {
             await consumer.Channel.QueueBindAsync(queue, exchange, "");

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Ecom.FeatureStore.Events;
 using Ecom.Hosting;
 using Ecom.Ingestion.Restores;
 using Ecom.IntegrationTests.Infrastructure;
@@ -85,8 +84,7 @@ public sealed class RepublishTests(IngestionFixture ingestion, Backends backends
         await RestoredSchema.MarkAsync(database.ConnectionString, database.Schema, backupAt);
         var service = await ServiceHost.StartAsync(
             builder => builder.AddServiceDefaults("feature-store").AddPostgres(typeof(ServiceHost).Assembly)
-                .Services.AddSingleton(new Subscriptions(
-                    [typeof(InteractionsRecordedConsumer), typeof(CustomEventsRecordedConsumer)])),
+                .Services.AddSingleton(new Subscriptions([typeof(Ecom.FeatureStore.Projection)])),
             app => InboxEndpoints.Map(app.MapServiceDefaults()),
             new Dictionary<string, string?> { ["ConnectionStrings:Postgres"] = database.ConnectionString });
 

@@ -4,7 +4,7 @@ using MassTransit;
 
 namespace Ecom.UnitTests.Architecture;
 
-/// <summary>Each consumer is one class for one message, named after that message.</summary>
+/// <summary>Apart from a service's projection, each consumer is one class for one message, and has its name.</summary>
 public sealed class ConsumerTests
 {
     private const string Using = """
@@ -91,7 +91,7 @@ public sealed class ConsumerTests
         var consumers = types
             .Where(type => type is { IsClass: true, IsAbstract: false })
             .ToLookup(type => Consumed(type).Length > 0);
-        foreach (var type in consumers[true])
+        foreach (var type in consumers[true].Where(type => type.Name != "Projection"))
         {
             foreach (var violation in WrongConsumer(type, Consumed(type)))
             {
@@ -128,7 +128,7 @@ public sealed class ConsumerTests
 
         if (type.Name != $"{consumed[0].Name}Consumer")
         {
-            yield return $"name it {consumed[0].Name}Consumer: its queue is named after it.";
+            yield return $"name it {consumed[0].Name}Consumer.";
         }
     }
 

@@ -1,18 +1,13 @@
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Decisions;
-using Ecom.Messaging;
-using MassTransit;
 
 namespace Ecom.Fraud.Screening;
 
 /// <summary>Applies a late bank result. Idempotent: a result that is already known changes nothing.</summary>
-[Batched]
-internal sealed class BankResultReportedConsumer(FraudEngine engine, DecisionStore store, WaitingResultStore waiting)
-    : IConsumer<BankResultReported>
+internal sealed class BankResultWriter(FraudEngine engine, DecisionStore store, WaitingResultStore waiting)
 {
-    public async Task Consume(ConsumeContext<BankResultReported> context)
+    public async Task RecordAsync(BankResultReported message, CancellationToken cancellation)
     {
-        var (message, cancellation) = (context.Message, context.CancellationToken);
         var result = new BankResult
         {
             ThreeDsResult = message.Authentication,

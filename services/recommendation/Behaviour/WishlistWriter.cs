@@ -2,22 +2,19 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Messaging;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
-using MassTransit;
 
 namespace Ecom.Recommendation.Behaviour;
 
 /// <summary>Removes wishlist entries that were undone. Other custom events do not indicate a preference.</summary>
-[Batched]
-internal sealed class CustomEventsRecordedConsumer(VisitorStore visitors, ListUpdater reactions)
-    : IConsumer<CustomEventsRecorded>
+internal sealed class WishlistWriter(VisitorStore visitors, ListUpdater reactions)
 {
     private const string RemovedFromWishlist = "Product Removed from Wishlist";
 
-    public async Task Consume(ConsumeContext<CustomEventsRecorded> context)
+    public async Task RecordAsync(InboxEntry entry, CustomEventsRecorded message, CancellationToken cancellation)
     {
         CustomEvent[] undone =
         [
-            .. context.Message.Events.Where(custom =>
+            .. message.Events.Where(custom =>
                 custom is { Name: RemovedFromWishlist, ProductId: not null, Source.IsBot: false }),
         ];
         if (undone.Length == 0)
@@ -33,7 +30,7 @@ internal sealed class CustomEventsRecordedConsumer(VisitorStore visitors, ListUp
                 custom.OccurredAt))
             .ToArray();
         await visitors.RecordAsync(
-            new VisitorUpdate(InboxEntry.From(context)) { Interactions = interactions }, context.CancellationToken);
+            new VisitorUpdate(entry) { Interactions = interactions }, cancellation);
         reactions.Enqueue(interactions.Select(interaction => interaction.Visitor));
     }
 }

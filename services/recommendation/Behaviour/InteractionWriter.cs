@@ -6,58 +6,55 @@ using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Visitors;
 using Ecom.Shops.Cleaning;
-using MassTransit;
 
 namespace Ecom.Recommendation.Behaviour;
 
 /// <summary>Records visitors' views, carts and searches, and the popularity of products.</summary>
-[Batched]
-internal sealed class InteractionsRecordedConsumer(
+internal sealed class InteractionWriter(
     VisitorStore visitors,
     BrowserLinkStore links,
     OutcomeStore outcomes,
     ListUpdater updater,
     ImportedVisitorStore imported)
-    : IConsumer<InteractionsRecorded>
 {
     // An event lists at most this many products, so a longer cart is incomplete.
     private const int MaxCartProducts = 100;
     private const int MaxSearchLength = 200;
 
-    public async Task Consume(ConsumeContext<InteractionsRecorded> context)
+    public async Task RecordAsync(InboxEntry entry, InteractionsRecorded message, CancellationToken cancellation)
     {
-        var interactions = context.Message.Interactions.Where(IsRelevant).ToArray();
+        var interactions = message.Interactions.Where(IsRelevant).ToArray();
         using var spans = EventSpans.Start(
             Telemetry.Source, "process interactions-recorded", interactions.Select(item => item.TraceParent));
 
         var history = interactions.SelectMany(ToInteractions).ToArray();
         var days = interactions.Where(IsPositiveSignal).Select(ToDay).ToArray();
-        await outcomes.RecordAsync(OutcomeEvent.From(context.Message), context.CancellationToken);
+        await outcomes.RecordAsync(OutcomeEvent.From(message), cancellation);
         var carts = interactions.Where(ShowsFullCart).Select(item =>
             new ViewedCart(GetVisitor(item), [.. item.ProductIds!], item.OccurredAt)).ToArray();
         await visitors.RecordAsync(
-            new VisitorUpdate(InboxEntry.From(context))
+            new VisitorUpdate(entry)
             {
                 Interactions = history,
                 Days = days,
                 Carts = carts,
                 Searches = [.. interactions.Where(IsSearch).Select(ToSearch)],
             },
-            context.CancellationToken);
+            cancellation);
 
         // Carts are written before the message is acknowledged. Lists may be updated slightly later.
         await imported.AddAsync(
-            [.. interactions.Where(item => item.Backfill).Select(GetVisitor).Distinct()], context.CancellationToken);
+            [.. interactions.Where(item => item.Backfill).Select(GetVisitor).Distinct()], cancellation);
         var live = interactions.Where(item => !item.Backfill).ToArray();
-        var cartOwners = live.SelectMany(ToInteractions).Where(entry => entry.AffectsCart)
-            .Select(entry => entry.Visitor)
+        var cartOwners = live.SelectMany(ToInteractions).Where(one => one.AffectsCart)
+            .Select(one => one.Visitor)
             .Concat(live.Where(ShowsFullCart).Select(GetVisitor))
             .Concat(await links.MergeAsync(
-                live.Select(item => (GetVisitor(item), item.OccurredAt)), context.CancellationToken))
+                live.Select(item => (GetVisitor(item), item.OccurredAt)), cancellation))
             .ToHashSet();
         if (cartOwners.Count > 0)
         {
-            await updater.ApplyAsync(cartOwners, context.CancellationToken);
+            await updater.ApplyAsync(cartOwners, cancellation);
         }
 
         updater.Enqueue(live.Select(GetVisitor).Where(visitor => !cartOwners.Contains(visitor)));

@@ -4,39 +4,35 @@ using Ecom.Recommendation.Outcomes;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Responses;
 using Ecom.Recommendation.Visitors;
-using MassTransit;
 
 namespace Ecom.Recommendation.Behaviour;
 
 /// <summary>
 /// Records purchases, to exclude them from recommendations and to count which products are bought together.
 /// </summary>
-[Batched]
-internal sealed class OrderPlacedConsumer(
+internal sealed class OrderWriter(
     VisitorStore visitors,
     BrowserLinkStore links,
     OutcomeStore outcomes,
     ListUpdater updater,
     ImportedVisitorStore imported)
-    : IConsumer<OrderPlaced>
 {
-    public async Task Consume(ConsumeContext<OrderPlaced> context)
+    public async Task RecordAsync(InboxEntry entry, OrderPlaced order, CancellationToken cancellation)
     {
-        var order = context.Message;
         if (order.Source.IsBot)
         {
             return;
         }
 
-        await outcomes.RecordAsync(OutcomeEvent.From(order), context.CancellationToken);
-        await visitors.RecordAsync(VisitorUpdate.From(InboxEntry.From(context), order), context.CancellationToken);
+        await outcomes.RecordAsync(OutcomeEvent.From(order), cancellation);
+        await visitors.RecordAsync(VisitorUpdate.From(entry, order), cancellation);
 
         // Runs before the acknowledgement, also on redelivery, so that no response contains the purchased products.
         foreach (var visitor in VisitorUpdate.GetBuyers(order))
         {
             await (order.Backfill
-                ? imported.AddAsync([visitor], context.CancellationToken)
-                : UpdateVisitorAsync(visitor, order.PlacedAt, context.CancellationToken));
+                ? imported.AddAsync([visitor], cancellation)
+                : UpdateVisitorAsync(visitor, order.PlacedAt, cancellation));
         }
     }
 

@@ -1,0 +1,29 @@
+using Ecom.Contracts.Behaviour;
+using Ecom.Contracts.Catalogue;
+using Ecom.Contracts.Customers;
+using Ecom.Contracts.Orders;
+using Ecom.Messaging;
+using Ecom.Recommendation.Behaviour;
+using Ecom.Recommendation.Products;
+
+namespace Ecom.Recommendation;
+
+/// <summary>Stores the catalogue and what visitors do.</summary>
+internal sealed class Projection(
+    CatalogueStore catalogue,
+    InteractionWriter interactions,
+    WishlistWriter wishlists,
+    OrderWriter orders,
+    SignInWriter signIns)
+    : IProjection<ProductChanged>, IProjection<InteractionsRecorded>, IProjection<CustomEventsRecorded>,
+        IProjection<OrderPlaced>, IProjection<CustomerIdentified>
+{
+    public Task ApplyAsync(InboxEntry entry, object message, CancellationToken cancellation) => message switch
+    {
+        ProductChanged product => catalogue.UpsertAsync(product, cancellation),
+        InteractionsRecorded seen => interactions.RecordAsync(entry, seen, cancellation),
+        CustomEventsRecorded own => wishlists.RecordAsync(entry, own, cancellation),
+        OrderPlaced order => orders.RecordAsync(entry, order, cancellation),
+        _ => signIns.RecordAsync(entry, (CustomerIdentified)message, cancellation),
+    };
+}
