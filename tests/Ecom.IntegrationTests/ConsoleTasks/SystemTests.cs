@@ -23,11 +23,11 @@ public sealed class SystemTests(DemoShop shop)
         await Expect(tab.Card("Services").Locator("tbody tr")).ToHaveCountAsync(ServiceDefinition.All.Count);
         await Expect(tab.Card("Newest events").Locator("tbody tr")).ToHaveCountAsync(15);
         await Expect(tab.Card("Rebuilds")).ToHaveCountAsync(0);
-        await Expect(tab.Row("fraud-model-trained")).ToHaveCountAsync(0);
+        await Expect(tab.Row("fraud-history")).ToHaveCountAsync(0);
         await tab.CheckLayoutAsync("system");
 
         await tab.Button("Show all queues").ClickAsync();
-        await Expect(tab.Row("fraud-model-trained")).ToBeVisibleAsync();
+        await Expect(tab.Row("fraud-history")).ToBeVisibleAsync();
         await tab.Page.GetByRole(AriaRole.Link, new() { Name = "Review events" }).ClickAsync();
         await Expect(tab.Card("Reasons")).ToBeVisibleAsync();
     }

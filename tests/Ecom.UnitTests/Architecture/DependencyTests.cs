@@ -112,7 +112,7 @@ public sealed partial class DependencyTests
         Seen(
             types.Where(type => !IsExempt(type) && !BusType().IsMatch(type.Type)),
             _bus,
-            "only a Consumer, a Job or Endpoints may use the bus.");
+            "only a Consumer, a Projection, a Job or Endpoints may use the bus.");
 
     // The defaults and each Composition register the clients. The command line and the lab access servers directly.
     private static bool IsExempt(TypeUses type) =>
@@ -131,7 +131,7 @@ public sealed partial class DependencyTests
         @"^[\w.]+(Store|Reader|Writer|Query|Row|Cache|Check)(`\d)?(\+|$)|^Ecom\.(Features\.Online|\w+\.Migrations)\.")]
     private static partial Regex StorageType();
 
-    [GeneratedRegex(@"^[\w.]+(Consumer|Job|Endpoints)(`\d)?(\+|$)")]
+    [GeneratedRegex(@"^[\w.]+(Consumer|Projection|Job|Endpoints)(`\d)?(\+|$)")]
     private static partial Regex BusType();
 
     [GeneratedRegex(@"^Ecom\.\w+\.Composition(\+|$)")]
