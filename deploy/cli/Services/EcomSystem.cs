@@ -121,7 +121,6 @@ internal sealed class EcomSystem(InstanceDirectory instance)
     /// </summary>
     public async Task RestartAsync(string name, CancellationToken cancellation)
     {
-        var environment = _environment ?? throw new InvalidOperationException("The system was not brought up.");
         if (PrivateInfrastructure.Processes.Contains(name))
         {
             await _infrastructure.StartAsync(Given, _ => { }, cancellation);
@@ -129,8 +128,12 @@ internal sealed class EcomSystem(InstanceDirectory instance)
         }
 
         var service = ServiceDefinition.All.Single(known => known.Name == name);
-        await _services.StartAsync(service, environment(service), cancellation);
+        await _services.StartAsync(service, GetEnvironment(service), cancellation);
     }
+
+    /// <summary>Returns the variables with which <see cref="UpAsync"/> started a service.</summary>
+    public IReadOnlyDictionary<string, string> GetEnvironment(ServiceDefinition service) =>
+        _environment?.Invoke(service) ?? throw new InvalidOperationException("The system was not brought up.");
 
     /// <summary>Stops services, then servers. Nothing of the instance is left running.</summary>
     public async Task DownAsync(bool purge, Action<string> report, CancellationToken cancellation)

@@ -19,6 +19,12 @@ internal static class FaultsCommand
     private static readonly Option<int> _history = BenchOptions.Integer(
         "--history", "Events of a shop's mix that the system holds first.", 0, min: 0, max: 10_000_000);
 
+    private static readonly Option<int> _imported = BenchOptions.Integer(
+        "--imported", "Percentage of the events that are sent as imported history.", 0, min: 0, max: 100);
+
+    private static readonly Option<int> _replicas = BenchOptions.Integer(
+        "--replicas", "Processes of each service; the first is killed.", 1, min: 1, max: 4);
+
     private static readonly Option<int> _rate = Integer("--rate", "Events offered a second.", 800);
 
     private static readonly Option<int?> _maxSeconds = new("--max-seconds")
@@ -56,7 +62,8 @@ internal static class FaultsCommand
         var command = new Command(
             "faults", "Kills every server and service under load, and recounts: nothing lost, nothing twice.")
         {
-            _events, _rounds, _history, _rate, _maxSeconds, _seed, _only, _inboxOff, _clean, _keep, _json,
+            _events, _rounds, _history, _imported, _replicas, _rate, _maxSeconds, _seed, _only, _inboxOff, _clean,
+            _keep, _json,
         };
         command.Validators.Add(result =>
         {
@@ -73,6 +80,8 @@ internal static class FaultsCommand
                 Events = parsed.GetValue(_events),
                 Rounds = parsed.GetValue(_rounds),
                 History = parsed.GetValue(_history),
+                Imported = parsed.GetValue(_imported),
+                Replicas = parsed.GetValue(_replicas),
                 Rate = parsed.GetValue(_rate),
                 MaxSeconds = parsed.GetValue(_maxSeconds),
                 Seed = parsed.GetValue(_seed),

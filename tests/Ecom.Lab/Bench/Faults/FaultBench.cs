@@ -88,7 +88,8 @@ internal sealed class FaultBench(FaultOptions options, TimeProvider clock)
         var stop = new TaskCompletionSource();
         var following = copies.RedeliverAsync(history.Cursor, stop.Task, cancellation);
 
-        var stream = new ShopStream(options.Seed, options.Events * options.Rounds, options.Rate, Start);
+        var stream = new ShopStream(
+            options.Seed, options.Events * options.Rounds, options.Rate, Start, options.Imported);
         var share = options.Events / (options.Faults.Count + 1);
         var outcomes = new List<FaultOutcome>();
         for (var round = 1; round <= options.Rounds; round++)

@@ -18,6 +18,12 @@ internal sealed record FaultOptions
     /// <summary>The minimum number of typical shop events loaded before the first round.</summary>
     public int History { get; init; }
 
+    /// <summary>The percentage of the events that are sent as imported history.</summary>
+    public int Imported { get; init; }
+
+    /// <summary>The processes of each service. Only the first gets requests, and only the first is killed.</summary>
+    public int Replicas { get; init; } = 1;
+
     /// <summary>Events offered a second.</summary>
     public int Rate { get; init; } = 800;
 

@@ -12,7 +12,8 @@ namespace Ecom.Lab.Bench.Faults;
 /// <param name="events">The expected number of events, which determines the number of customers.</param>
 /// <param name="rate">Events per second of event time.</param>
 /// <param name="start">Time of the first.</param>
-internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset start)
+/// <param name="imported">The percentage of the events that are marked as history.</param>
+internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset start, int imported)
 {
     private const string Robot = "Googlebot/2.1 (+http://www.google.com/bot.html)";
 
@@ -135,7 +136,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             card_fingerprint = fact.Card,
             succeeded = !fact.Declined,
         }) { At = At() };
-        payment = payment with { Fact = fact with { Backfill = _random.NextDouble() < 0.03 } };
+        payment = payment with { Fact = fact with { Backfill = _random.NextDouble() < 0.03 || fact.Backfill } };
         _payments.Add(payment);
         if (_random.NextDouble() < 0.02)
         {
@@ -155,6 +156,7 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
             Customer = order.Fact.Customer,
             Visitor = order.Fact.Visitor,
             Reference = order.Fact.Reference,
+            Backfill = order.Fact.Backfill,
         },
         new { order_id = order.Fact.Reference });
 
@@ -201,9 +203,12 @@ internal sealed class ShopStream(int seed, int events, int rate, DateTimeOffset 
     private Fact NewFact(FactKind kind, bool known = false)
     {
         var customer = _random.Next(_customers);
-        return known || _random.NextDouble() < 0.85
+        var fact = known || _random.NextDouble() < 0.85
             ? new Fact { Kind = kind, Customer = $"c-{customer}", Device = $"d-{customer}" }
             : new Fact { Kind = kind, Visitor = $"v-{_random.Next(_customers / 2)}" };
+
+        // History and live events alternate, so that every fault meets both.
+        return fact with { Backfill = _index * 37L % 100 < imported };
     }
 
     private void Later(Draft draft)

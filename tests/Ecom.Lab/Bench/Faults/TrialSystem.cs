@@ -71,7 +71,12 @@ internal sealed class TrialSystem : IDisposable
         }
 
         await system.UpAsync(With(variables), report, cancellation);
-        return new TrialSystem(instance, system);
+        var trial = new TrialSystem(instance, system);
+        await Task.WhenAll(
+            from service in ServiceDefinition.All
+            from number in Enumerable.Range(2, options.Replicas - 1)
+            select trial.StartReplicaAsync(service, $"{service.Name}-{number}", cancellation));
+        return trial;
     }
 
     /// <summary>Restarts all services with these variables instead of their previous ones.</summary>
@@ -169,6 +174,25 @@ internal sealed class TrialSystem : IDisposable
     }
 
     public void Dispose() => Client.Dispose();
+
+    private async Task StartReplicaAsync(ServiceDefinition service, string name, CancellationToken cancellation)
+    {
+        var address = $"http://127.0.0.1:{await Instance.Ports.AssignAsync(name, cancellation)}";
+        var programs = ServicePrograms.Copy(Instance, service);
+        Instance.Processes.Start(new DetachedStart
+        {
+            Name = name,
+            Command = ["dotnet", Path.Combine(programs, service.Assembly + ".dll")],
+            LogPath = Instance.GetLogPath(name),
+            WorkingDirectory = programs,
+            Environment = new Dictionary<string, string>(_system.GetEnvironment(service))
+            {
+                ["ASPNETCORE_URLS"] = address,
+            },
+            InheritsEnvironment = true,
+        });
+        await new ServiceProcesses(Instance).WaitUntilReadyAsync(service with { Name = name }, cancellation);
+    }
 
     private static UpOptions With(IReadOnlyDictionary<string, string> variables) =>
         new() { Built = true, OwnServers = true, Variables = variables };
