@@ -16,7 +16,6 @@ using Ecom.Analytics.Stats.Blocks;
 using Ecom.Analytics.Timeline;
 using Ecom.Analytics.Value;
 using Ecom.Analytics.Visits;
-using Ecom.Contracts.Customers;
 using Ecom.Hosting;
 using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
@@ -60,8 +59,7 @@ internal static class Composition
         builder.Services.AddSingleton<OrderListReader>();
         builder.Services.AddHostedService<ShopCurrencyWriter>();
         builder.Services.AddSingleton<ActivityReader>().AddScoped<Timelines>();
-        builder.Services.AddSingleton<ErasureStore>().AddSingleton<CustomerExportStore>();
-        builder.TrackErasures<CustomerErased>(one => new(one.CustomerId, one.AnonymousIds, one.RequestedAt));
+        builder.Services.AddSingleton<CustomerExportStore>();
     }
 
     public static void MapAnalytics(this WebApplication app)

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Ecom.Contracts.Customers;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.FeatureStore.Customers;
@@ -50,7 +49,6 @@ internal static class Composition
         builder.Services.AddSingleton<VisitReader>();
         builder.Services.AddSingleton<TrainingLabelReader>();
         builder.Services.AddSingleton<ExportWriter>();
-        builder.Services.AddSingleton<ErasureStore>();
         builder.Services.AddSingleton<ObjectionStore>();
         builder.Services.AddSingleton<LogFillStore>();
         builder.AddServiceClient<MessageLog>("Ingestion");
@@ -60,7 +58,6 @@ internal static class Composition
             services.GetRequiredService<Shop>().Description.Events));
         builder.AddOnlineState(new("shop_events"), services => services.GetRequiredService<FeatureSet>().Version);
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
-        builder.TrackErasures<CustomerErased>(one => new(one.CustomerId, one.AnonymousIds, one.RequestedAt));
         builder.AddMessaging(assembly);
         builder.Services.AddHostedService<HistoryRebuild>();
         builder.Services.AddHostedService<LogFillJob>();

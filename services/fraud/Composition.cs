@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Ecom.Contracts.Customers;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Features.Payments;
@@ -75,7 +74,6 @@ internal static class Composition
         builder.AddServiceClient<TrainingModels>("Training");
         AddModels(builder.Services);
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
-        builder.TrackErasures<CustomerErased>(one => new(one.CustomerId, one.AnonymousIds, one.RequestedAt));
         builder.Services.AddSingleton<IRestoreStep, EventLogStore>().AddSingleton<RecoversFromLog>();
         builder.AddMessaging(typeof(Composition).Assembly);
         AddDecisions(builder.Services);
@@ -199,7 +197,7 @@ internal static class Composition
 
     private static void AddPrivacy(WebApplicationBuilder builder)
     {
-        builder.Services.AddSingleton<ErasureStore>().AddSingleton<OnlineErasureStore>().AddSingleton<CaseHoldStore>();
+        builder.Services.AddSingleton<OnlineErasureStore>().AddSingleton<CaseHoldStore>();
         builder.Services.AddSingleton<CustomerExportStore>();
         builder.Services.AddSingleton<LegalHoldStore>().AddSingleton<IErasureDetails, LegalHoldStore>();
         builder.Services.AddHostedService<LegalHoldJob>();

@@ -1,4 +1,3 @@
-using Ecom.Contracts.Customers;
 using Ecom.Hosting;
 using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
@@ -74,7 +73,6 @@ internal static class Composition
         builder.AddDestinations();
         AddCampaigns(builder);
         builder.Services.AddSingleton<MergeStore>().AddSingleton<MergedProfileStore>().AddHosted<CustomerIdCache>();
-        builder.TrackErasures<CustomerErased>(one => new(one.CustomerId, one.AnonymousIds, one.RequestedAt));
         builder.Services.AddSingleton<IRestoreStep, PrivacyRestoreWriter>();
         builder.Services.AddSingleton<IRestoreStep, SegmentRestoreWriter>();
         builder.AddMessaging(typeof(Composition).Assembly);
@@ -123,7 +121,6 @@ internal static class Composition
         builder.Services.AddSingleton<NextProducts>().AddSingleton<MailingProducts>();
         builder.Services.AddSingleton<CustomerHistoryWriter>().AddSingleton<PaymentOutcomeStore>();
         builder.Services.AddSingleton<ChangedCustomerStore>();
-        builder.Services.AddSingleton<ErasureStore>();
         builder.Services.AddSingleton<ReappearedIds>();
         builder.Services.AddSingleton<ProfileStore>().AddSingleton<ProfileReader>();
         builder.Services.AddSingleton<ProfileCache>();

@@ -1,4 +1,3 @@
-using Ecom.Contracts.Customers;
 using Ecom.Hosting;
 using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
@@ -72,8 +71,6 @@ internal static class Composition
         AddPollingCaches(builder);
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
         builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
-        builder.TrackErasures<CustomerErased>(
-            one => new(one.CustomerId, one.AnonymousIds, one.RequestedAt), Visitor.Customer, Visitor.Anonymous);
         builder.AddMessaging(typeof(Composition).Assembly);
         AddMetricsAndJobs(builder);
     }

@@ -3,8 +3,10 @@ using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Jobs;
 using Ecom.Hosting.Settings;
+using Ecom.Messaging.Erasures;
 using Ecom.Messaging.Failures;
 using Ecom.Messaging.Pages;
+using Ecom.Storage.Erasure;
 using Ecom.Storage.Jobs;
 using Ecom.Storage.Retention;
 using MassTransit;
@@ -38,9 +40,11 @@ public static class MessagingExtensions
     /// </remarks>
     public static WebApplicationBuilder AddMessaging(this WebApplicationBuilder builder, Assembly consumers)
     {
-        var types = consumers.GetTypes()
-            .Where(type => type is { IsAbstract: false, IsInterface: false } && type.IsAssignableTo(typeof(IConsumer)))
-            .ToArray();
+        var types = FindConsumers(consumers);
+        if (Find<IErasureStore>(consumers) is [var store])
+        {
+            AddErasures(builder.Services, store);
+        }
 
         builder.Services.AddOptions<MessagingOptions>().BindSettings(MessagingOptions.Section);
         builder.Services.AddOptions<MassTransitHostOptions>().Configure(host =>
@@ -96,6 +100,25 @@ public static class MessagingExtensions
         BrokerAddress.Parse(configuration.GetConnectionString("RabbitMq")
             ?? throw new InvalidOperationException("ConnectionStrings:RabbitMq is not configured."));
 
+    /// <summary>Returns a service's own consumers, and that of erasures if it stores personal data.</summary>
+    internal static Type[] FindConsumers(Assembly service) =>
+        [.. Find<IConsumer>(service), .. Find<IErasureStore>(service).Select(_ => typeof(CustomerErasedConsumer))];
+
+    private static Type[] Find<T>(Assembly service) =>
+        Array.FindAll(service.GetTypes(), type => !type.IsAbstract && type.IsAssignableTo(typeof(T)));
+
+    private static void AddErasures(IServiceCollection services, Type type)
+    {
+        services.AddSingleton(type).AddSingleton(provider => (IErasureStore)provider.GetRequiredService(type));
+        services.AddSingleton(new DefaultEndpoints(app =>
+        {
+            app.MapErasureStatus(id => GetStore().ToStoredId(id));
+            app.MapReinstatement(id => [GetStore().ToStoredId(id), GetStore().ToStoredBrowser(id)]);
+
+            IErasureStore GetStore() => app.Services.GetRequiredService<IErasureStore>();
+        }));
+    }
+
     private static void AddConsumers(IBusRegistrationConfigurator bus, Type[] types)
     {
         bus.DisableUsageTelemetry();
@@ -144,7 +167,6 @@ public static class MessagingExtensions
         queue.Handler<Page>(page => pages.ConsumeAsync(page, name, consumers));
         if (isLive)
         {
-            services.GetService<IConfigureReceiveEndpoint>()?.Configure(name, queue);
             foreach (var consumer in consumers.Values)
             {
                 consumer.AddTo(queue);

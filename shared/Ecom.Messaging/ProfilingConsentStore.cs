@@ -1,3 +1,4 @@
+using Ecom.Contracts.Customers;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -11,9 +12,6 @@ namespace Ecom.Messaging;
 /// </summary>
 public abstract class ProfilingConsentStore
 {
-    /// <summary>The purpose of the consents that are stored.</summary>
-    protected const string Purpose = "profiling";
-
     /// <summary>Whether an inserted row replaces the row <c>c</c>. An objection wins a tie.</summary>
     protected const string IsNewer = "excluded.at > c.at or (excluded.at = c.at and not excluded.granted)";
 
@@ -37,8 +35,13 @@ public abstract class ProfilingConsentStore
 
     protected NpgsqlDataSource Database { get; }
 
-    protected Task SaveAsync(string customerId, bool granted, DateTimeOffset at, CancellationToken cancellation) =>
-        _batcher.WriteAsync(new Row(customerId, granted, at), cancellation);
+    /// <summary>Returns whether a consent is one that this table keeps.</summary>
+    public static bool IsAboutProfiling(Consent consent) => consent.Purpose == "profiling";
+
+    /// <summary>Stores the message's consents to profiling.</summary>
+    public Task RecordAsync(CustomerIdentified message, CancellationToken cancellation) => Task.WhenAll(
+        message.Consents.Where(IsAboutProfiling)
+            .Select(one => _batcher.WriteAsync(new Row(message.CustomerId, one.Granted, one.At), cancellation)));
 
     /// <summary>Blocks erasures and merges until the transaction ends.</summary>
     protected virtual Task LockAsync(NpgsqlConnection connection, CancellationToken cancellation) =>

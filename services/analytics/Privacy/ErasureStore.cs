@@ -2,6 +2,7 @@ using Ecom.Analytics.Sales;
 using Ecom.Analytics.Stats.Blocks;
 using Ecom.Analytics.Visits;
 using Ecom.Contracts.Customers;
+using Ecom.Messaging.Erasures;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -10,7 +11,7 @@ using Npgsql;
 namespace Ecom.Analytics.Privacy;
 
 /// <summary>Removes a customer's ids and texts in one transaction. Their amounts and counts remain.</summary>
-internal sealed class ErasureStore(NpgsqlDataSource database, ErasedIds erased, SalesErasureStore sales)
+internal sealed class ErasureStore(NpgsqlDataSource database, ErasedIds erased, SalesErasureStore sales) : IErasureStore
 {
     public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
     {

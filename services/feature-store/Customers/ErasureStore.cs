@@ -2,7 +2,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.FeatureStore.Events;
-using Ecom.Messaging;
+using Ecom.Messaging.Erasures;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -14,7 +14,7 @@ namespace Ecom.FeatureStore.Customers;
 /// Erases a customer's history, sign-ins and online state, and records keyed hashes so that late messages cannot
 /// restore them. Their sales remain without them.
 /// </summary>
-internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased)
+internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures online, ErasedIds erased) : IErasureStore
 {
     /// <summary>Selects the entities of the events in <c>gone</c>.</summary>
     public const string AffectedEntities = """
@@ -33,15 +33,10 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
         EntityKind.Session, EntityKind.Device, EntityKind.Ip, EntityKind.IpNetwork, EntityKind.Card, EntityKind.Visitor,
     ];
 
-    public async Task EraseAsync(InboxEntry entry, CustomerErased message, CancellationToken cancellation)
+    public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
     {
         await using var connection = await database.OpenTransactionAsync(cancellation);
         await WriterLockStore.AcquireExclusiveAsync(connection, cancellation);
-        if (!await entry.TryRecordAsync(connection, cancellation))
-        {
-            return;
-        }
-
         var anonymous = message.AnonymousIds.ToArray();
         await erased.RecordAsync(connection, [message.CustomerId, .. anonymous], cancellation);
         var affected = (await FindAffectedAsync(connection, message.CustomerId, anonymous, cancellation)).ToHashSet();

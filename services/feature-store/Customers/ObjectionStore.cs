@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Ecom.Contracts.Customers;
 using Ecom.Features;
 using Ecom.FeatureStore.Events;
 using Ecom.Messaging;
@@ -18,10 +17,6 @@ internal sealed class ObjectionStore(NpgsqlDataSource database, ErasedIds erased
         on conflict (customer) do update set granted = excluded.granted, at = excluded.at
         where {IsNewer}
         """;
-
-    public Task RecordAsync(CustomerIdentified message, CancellationToken cancellation) => Task.WhenAll(
-        message.Consents.Where(consent => consent.Purpose == Purpose)
-            .Select(consent => SaveAsync(message.CustomerId, consent.Granted, consent.At, cancellation)));
 
     /// <summary>Filters out the rows of customers who object and of their browsers.</summary>
     public async IAsyncEnumerable<TRow> FilterAsync<TRow>(

@@ -5,6 +5,7 @@ using Ecom.Fraud.Features;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
 using Ecom.Fraud.Rings;
+using Ecom.Messaging.Erasures;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
@@ -25,7 +26,7 @@ internal sealed class ErasureStore(
     LegalHoldStore holds,
     CaseHoldStore caseHolds,
     ErasedIds erased,
-    TimeProvider clock)
+    TimeProvider clock) : IErasureStore
 {
     public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
     {

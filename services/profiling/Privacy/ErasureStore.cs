@@ -1,4 +1,5 @@
 using Ecom.Contracts.Customers;
+using Ecom.Messaging.Erasures;
 using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Destinations;
@@ -18,7 +19,7 @@ internal sealed class ErasureStore(
     ReappearedIds returned,
     ProfileCache cache,
     DestinationErasureStore destinations,
-    CampaignMemberStore campaigns)
+    CampaignMemberStore campaigns) : IErasureStore
 {
     /// <summary>Deletes the activity of <c>browsers</c> and <c>owners</c>.</summary>
     /// <remarks>Events must be deleted before the totals, to which an expiring event may just be moving.</remarks>
@@ -48,15 +49,21 @@ internal sealed class ErasureStore(
         delete from custom_events where owner = 'b:' || @AnonymousId and at >= @From and at < @Until;
         """;
 
+    public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
+    {
+        await DeleteRowsAsync(message, cancellation);
+        await cache.DeleteAsync(message.CustomerId);
+    }
+
     /// <summary>
-    /// Deletes all data about a customer, including the anonymous activity in their browsers. When it returns, no
+    /// Deletes all rows about a customer, including the anonymous activity in their browsers. When it returns, no
     /// writer or refresh that had seen the customer is still in flight, so nothing can reappear.
     /// </summary>
     /// <remarks>
     /// Each step commits separately, so that it blocks nobody while it waits. An erasure that fails partway is repeated
     /// from the start.
     /// </remarks>
-    public async Task EraseAsync(CustomerErased message, CancellationToken cancellation)
+    public async Task DeleteRowsAsync(CustomerErased message, CancellationToken cancellation)
     {
         const string History = $"""
             {PaymentOutcomeStore.Erase};

@@ -39,7 +39,7 @@ internal sealed class PrivacyRestoreWriter(ErasureStore erasure, TimeProvider cl
                 RequestedAt = clock.GetUtcNow(),
                 PartitionKey = id,
             };
-            await erasure.EraseAsync(message, cancellation);
+            await erasure.DeleteRowsAsync(message, cancellation);
         }
 
         await restore.ApplyKeptRowsAsync("consents", Withdraw, cancellation);

@@ -1,4 +1,3 @@
-using Ecom.Contracts.Customers;
 using Ecom.Messaging;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -15,12 +14,6 @@ internal sealed class ObjectionStore(NpgsqlDataSource database, ErasedIds erased
         on conflict (customer_id) do update set granted = excluded.granted, at = excluded.at, updated_at = now()
         where {IsNewer}
         """;
-
-    public static bool IsAboutProfiling(Consent consent) => consent.Purpose == Purpose;
-
-    public Task RecordAsync(CustomerIdentified message, CancellationToken cancellation) => Task.WhenAll(
-        message.Consents.Where(IsAboutProfiling)
-            .Select(consent => SaveAsync(message.CustomerId, consent.Granted, consent.At, cancellation)));
 
     /// <summary>
     /// Returns the visitors whose objection may have changed. A browser inherits from the customer who signed in last.

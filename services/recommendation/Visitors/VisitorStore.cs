@@ -101,7 +101,7 @@ internal sealed class VisitorStore
     /// <summary>Deletes a customer and their browsers, and records their erasure.</summary>
     /// <returns>The visitors that were deleted.</returns>
     public async Task<IReadOnlyCollection<string>> EraseAsync(
-        InboxEntry message, string customerId, IReadOnlyCollection<string> anonymousIds, CancellationToken cancellation)
+        string customerId, IReadOnlyCollection<string> anonymousIds, CancellationToken cancellation)
     {
         const string Browsers = "delete from identities where customer_id = @customerId returning anonymous_id";
         const string Delete = $"""
@@ -117,7 +117,6 @@ internal sealed class VisitorStore
 
         await using var connection = await _database.OpenTransactionAsync(cancellation);
         await ErasureLock.TakeAsync(connection, cancellation);
-        await message.TryRecordAsync(connection, cancellation);
         var linked = await connection.QueryAsync<string>(Browsers, new { customerId }, cancellation);
         string[] visitors =
         [

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Ecom.Contracts.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -11,8 +12,8 @@ namespace Ecom.Messaging.Failures;
 internal static partial class ParkedErasureStore
 {
     /// <summary>Erases the person of an erasure message that has just been handled.</summary>
-    public static async Task EraseAsync<TMessage>(
-        NpgsqlConnection connection, TrackedErasure person, Guid? messageId, CancellationToken cancellation)
+    public static async Task EraseAsync(
+        NpgsqlConnection connection, CustomerErased person, Guid? messageId, CancellationToken cancellation)
     {
         // Another erasure that has failed must still be replayed.
         const string Find = """
@@ -27,7 +28,7 @@ internal static partial class ParkedErasureStore
 
         // Serializers differ in what they escape, so the search uses each id's longest part that none escapes.
         var parts = GetIds(person).Select(id => Escapable().Split(id).MaxBy(part => part.Length)).ToArray();
-        var (after, type, handled) = (0L, typeof(TMessage).Name, $"{messageId}");
+        var (after, type, handled) = (0L, nameof(CustomerErased), $"{messageId}");
         while (await connection.QueryAsync<(long, byte[])>(Find, new { after, handled, type, parts }, cancellation)
             is { Count: > 0 } rows)
         {
@@ -43,7 +44,7 @@ internal static partial class ParkedErasureStore
     }
 
     // Returns null if the whole message is the person's, and the same body if nothing in it is.
-    private static byte[]? Remove(byte[] body, TrackedErasure person)
+    private static byte[]? Remove(byte[] body, CustomerErased person)
     {
         try
         {
@@ -60,14 +61,14 @@ internal static partial class ParkedErasureStore
         }
     }
 
-    private static int RemoveItems(JsonNode? node, TrackedErasure person) => node switch
+    private static int RemoveItems(JsonNode? node, CustomerErased person) => node switch
     {
         JsonArray items => items.RemoveAll(item => IsOwned(item, person)) + items.Sum(one => RemoveItems(one, person)),
         JsonObject fields => fields.Sum(field => RemoveItems(field.Value, person)),
         _ => 0,
     };
 
-    private static bool IsOwned(JsonNode? node, TrackedErasure person) =>
+    private static bool IsOwned(JsonNode? node, CustomerErased person) =>
         GetOwners(node, inLists: false).ToArray() is { Length: > 0 } owners && owners.All(owner =>
             owner.IsBrowser ? person.AnonymousIds.Contains(owner.Id) : owner.Id == person.CustomerId);
 
@@ -80,7 +81,7 @@ internal static partial class ParkedErasureStore
         _ => [],
     };
 
-    private static string[] GetIds(TrackedErasure person) => [person.CustomerId, .. person.AnonymousIds];
+    private static string[] GetIds(CustomerErased person) => [person.CustomerId, .. person.AnonymousIds];
 
     [GeneratedRegex("[^A-Za-z0-9_.-]")]
     private static partial Regex Escapable();

@@ -16,7 +16,6 @@ internal static class PageRoutes
 
     private const string End = "Ecom.Contracts.Models:History";
 
-    // An erasure is never in a page, because ErasureTracking follows it through MassTransit's pipeline.
     private static readonly string[] _paged =
     [
         "Ecom.Contracts.Behaviour:", "Ecom.Contracts.Orders:", "Ecom.Contracts.Payments:", "Ecom.Contracts.Catalogue:",

@@ -119,7 +119,7 @@ public sealed class FeatureStorePlanTests(Backends backends)
             PartitionKey = "c1",
         };
         await AssertCheapAsync<MergeStore>(merges => merges.MergeAsync("c2", "c3", default));
-        await AssertCheapAsync<ErasureStore>(erasure => erasure.EraseAsync(Entry(), erased, default));
+        await AssertCheapAsync<ErasureStore>(erasure => erasure.EraseAsync(erased, default));
     }
 
     [Fact]

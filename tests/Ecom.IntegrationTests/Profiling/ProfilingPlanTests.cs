@@ -119,7 +119,7 @@ public sealed class ProfilingPlanTests(Backends backends)
         };
         await AssertCheapAsync<MergeStore>(merges => merges.MergeAsync("c2", "c3", default));
         await AssertCheapAsync<MergedProfileStore>(profiles => profiles.ReplaceAsync("c2", false, default));
-        await AssertCheapAsync<ErasureStore>(erasure => erasure.EraseAsync(erased, default));
+        await AssertCheapAsync<ErasureStore>(erasure => erasure.DeleteRowsAsync(erased, default));
     }
 
     [Fact]

@@ -216,7 +216,7 @@ public sealed class RecommendationPlanTests(Backends backends)
         await AssertCheapAsync<SharedBrowserErasureStore>(
             erasure => erasure.EraseAsync(new SharedTablet("b2", DateTimeOffset.UtcNow).AnnErased, default));
         await AssertCheapAsync<MergeStore>(merges => merges.MergeAsync("c2", "c3", default));
-        await AssertCheapAsync<VisitorStore>(store => store.EraseAsync(Entry(), "c1", ["b1"], default));
+        await AssertCheapAsync<VisitorStore>(store => store.EraseAsync("c1", ["b1"], default));
         await AssertCheapAsync<OutcomeStore>(store => store.EraseAsync(["c:c1", "a:b1"], default));
         await AssertCheapAsync<RolloutVisitorStore>(store => store.EraseAsync(["c:c1", "a:b1"], default));
         await AssertCheapAsync<SampleStore>(store => store.EraseAsync(["c:c1", "a:b1"], default));

@@ -1,4 +1,6 @@
 using Ecom.Cli.Services;
+using Ecom.Contracts.Customers;
+using Ecom.Messaging.Erasures;
 using Ecom.UnitTests.Contracts;
 using MassTransit;
 
@@ -160,7 +162,7 @@ public sealed class ConsumerTests
     private static IEnumerable<(string Message, string Service)> Consumers(IEnumerable<Type> types) =>
         from type in types
         where type is { IsClass: true, IsAbstract: false }
-        from message in Consumed(type)
+        from message in type.IsAssignableTo(typeof(IErasureStore)) ? [typeof(CustomerErased)] : Consumed(type)
         select (Messages.GetName(message),
             KebabCaseEndpointNameFormatter.Instance.SanitizeName(type.Namespace!.Split('.')[1]));
 

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using Ecom.Cli.Services;
 using Ecom.Hosting.Keys;
+using Ecom.Messaging;
 using Ecom.UnitTests.Contracts;
 using MassTransit;
 
@@ -23,7 +24,8 @@ public sealed partial class PictureTests
         var rows = Repository.Read("docs/reference/api.md").Split('\n').Select(line => line.Split(" | ")).ToArray();
         var consumed =
             from service in ServiceDefinition.All
-            from type in Assembly.Load(service.Assembly).GetTypes().SelectMany(type => type.GetInterfaces())
+            from consumer in MessagingExtensions.FindConsumers(Assembly.Load(service.Assembly))
+            from type in consumer.GetInterfaces()
             where type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IConsumer<>)
             let row = rows.Single(cells => cells[0] == $"| `{Messages.GetName(type.GenericTypeArguments[0])}`")
             from publisher in row[1].Split(", ").Intersect(ServiceDefinition.All.Select(one => one.Name))

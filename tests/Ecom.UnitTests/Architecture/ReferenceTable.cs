@@ -37,7 +37,7 @@ internal static class ReferenceTable
         ["Ecom.Shops"] = ["Ecom.Api"],
         ["Ecom.Hosting"] = ["Ecom.Api", "Ecom.Shops"],
         ["Ecom.Storage"] = ["Ecom.Api", "Ecom.Hosting", "Ecom.Shops"],
-        ["Ecom.Messaging"] = ["Ecom.Api", "Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
+        ["Ecom.Messaging"] = ["Ecom.Api", "Ecom.Contracts", "Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.OnlineState"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.Webhooks"] = ["Ecom.Storage", "Ecom.Hosting", "Ecom.Shops"],
         ["Ecom.Client"] = ["Ecom.Api"],

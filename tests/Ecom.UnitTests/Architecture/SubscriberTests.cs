@@ -1,4 +1,5 @@
 using Ecom.Cli.Services;
+using Ecom.Messaging;
 using MassTransit;
 
 namespace Ecom.UnitTests.Architecture;
@@ -32,7 +33,7 @@ public sealed class SubscriberTests
         GetQueues(message => message.Namespace == "Ecom.Contracts.Fraud"), Subscribers.GetQueues("fraud"));
 
     private static IEnumerable<string> GetQueues(Func<Type, bool> isWanted) => ServiceDefinition.All
-        .SelectMany(service => System.Reflection.Assembly.Load(service.Assembly).GetTypes()
+        .SelectMany(service => MessagingExtensions.FindConsumers(System.Reflection.Assembly.Load(service.Assembly))
             .SelectMany(type => type.GetInterfaces())
             .Where(type => type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IConsumer<>))
             .Select(type => type.GetGenericArguments()[0])

@@ -1,0 +1,27 @@
+using Ecom.Contracts.Customers;
+using Ecom.Messaging.Failures;
+using Ecom.Storage.Erasure;
+using MassTransit;
+using Npgsql;
+
+namespace Ecom.Messaging.Erasures;
+
+/// <summary>Erases a person from the service and its failed messages, unless they have been reinstated since.</summary>
+internal sealed class CustomerErasedConsumer(NpgsqlDataSource database, ErasedIds erased, IErasureStore store)
+    : IConsumer<CustomerErased>
+{
+    public async Task Consume(ConsumeContext<CustomerErased> context)
+    {
+        var (message, cancellation) = (context.Message, context.CancellationToken);
+        string[] ids = [store.ToStoredId(message.CustomerId), .. message.AnonymousIds.Select(store.ToStoredBrowser)];
+        if (await erased.IsReinstatedAsync(database, ids, message.RequestedAt, cancellation))
+        {
+            return;
+        }
+
+        await store.EraseAsync(message, cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        await ParkedErasureStore.EraseAsync(connection, message, context.MessageId, cancellation);
+        await erased.FinishAsync(connection, ids, message.RequestedAt, cancellation);
+    }
+}
