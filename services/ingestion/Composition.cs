@@ -48,7 +48,9 @@ internal static class Composition
         builder.Services.AddSingleton<ShopStore>().AddSingleton<TimeZoneReader>().AddHosted<ShopPublisher>();
         builder.Services.AddHostedService<ShopFileWatch>();
         builder.Services.AddSingleton<FirstChoiceStore>().AddHostedService<FirstChoiceJob>();
-        builder.AddMessaging(typeof(Composition).Assembly);
+
+        // Events are accepted at once, even without the broker.
+        builder.AddMessaging(typeof(Composition).Assembly, waitsForBus: false);
         builder.Services.AddOptions<IngestionOptions>().BindSettings(IngestionOptions.Section)
             .Validate(
                 options => options.HasValidRetention,

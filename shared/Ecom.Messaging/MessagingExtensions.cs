@@ -33,12 +33,14 @@ public static class MessagingExtensions
     /// </summary>
     /// <param name="builder">The service's builder.</param>
     /// <param name="consumers">Assembly with the consumers.</param>
+    /// <param name="waitsForBus">Whether the start waits a few seconds for the queues to be declared.</param>
     /// <remarks>
     /// The service serves HTTP and is ready even without the broker. Register anything that startup waits for before
     /// this call, because once the bus runs, each step queues behind the messages that accumulated while the service
     /// was down.
     /// </remarks>
-    public static WebApplicationBuilder AddMessaging(this WebApplicationBuilder builder, Assembly consumers)
+    public static WebApplicationBuilder AddMessaging(
+        this WebApplicationBuilder builder, Assembly consumers, bool waitsForBus = true)
     {
         var types = FindConsumers(consumers);
         if (Find<IErasureStore>(consumers) is [var store])
@@ -70,12 +72,13 @@ public static class MessagingExtensions
         builder.Services.AddHostedService<Parking>();
         builder.Services.AddHosted<OutboxMonitor>();
         builder.Services.AddMassTransit(bus => AddConsumers(bus, types));
-        if (types.Length > 0)
+        if (types.Length > 0 && waitsForBus)
         {
             builder.Services.AddHostedService<BusStartupWait>().AddHostedService<OldQueueDrain>();
         }
 
-        builder.Services.AddSingleton(services => GetQueues(types, services.GetRequiredService<ServiceIdentity>()));
+        builder.Services.AddSingleton(services =>
+            GetQueues(types, services.GetRequiredService<ServiceIdentity>()) with { AreAwaited = waitsForBus });
         builder.Services.AddSingleton<SubscriberGate>();
         builder.Services.AddSingleton<FailureQueues>();
         builder.Services.AddSingleton<FailedMessages>();
@@ -110,6 +113,12 @@ public static class MessagingExtensions
     private static void AddErasures(IServiceCollection services, Type type)
     {
         services.AddSingleton(type).AddSingleton(provider => (IErasureStore)provider.GetRequiredService(type));
+        services.AddSingleton<ErasureReportStore>();
+        if (Find<IErasureDetails>(type.Assembly) is not [])
+        {
+            services.AddHostedService<ErasureReportJob>();
+        }
+
         services.AddSingleton(new DefaultEndpoints(app =>
         {
             app.MapErasureStatus(id => GetStore().ToStoredId(id));

@@ -26,6 +26,8 @@ internal sealed class LegalHoldStore(
 
     private readonly LegalHoldOptions _options = options.Value.LegalHold;
 
+    public IReadOnlyList<string> Tables => ["erased_ids"];
+
     /// <summary>When a hold that starts now ends.</summary>
     public DateTimeOffset NextExpiry => clock.GetUtcNow().AddDays(_options.Days);
 

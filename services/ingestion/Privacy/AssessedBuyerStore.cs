@@ -11,7 +11,25 @@ internal sealed class AssessedBuyerStore(NpgsqlDataSource database, PrivacyServi
 {
     /// <summary>Copies what fraud finds, if it is available.</summary>
     /// <returns>The payments of the order, if the search names one.</returns>
-    public async Task<List<BuyerPayment>> CopyAsync(BuyerSearch search, CancellationToken cancellation)
+    public async Task<List<BuyerPayment>> CopyAsync(BuyerSearch search, CancellationToken cancellation) =>
+        (await TryCopyAsync(search, cancellation)).Payments
+            .FindAll(one => one.OrderId is not null && one.OrderId == search.OrderId);
+
+    /// <summary>Returns whether a guest paid with an address before a time, and has not been erased.</summary>
+    public async Task<(bool HasGuest, string? Error)> HasGuestAsync(
+        string email, DateTimeOffset before, CancellationToken cancellation)
+    {
+        const string Sql =
+            "select exists (select from buyer_emails where email_hash = @email and is_guest and at < @before)";
+
+        var (_, error) = await TryCopyAsync(new BuyerSearch(email, null), cancellation);
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return (await connection.ExecuteScalarAsync<bool>(Sql, new { email, before }, cancellation)
+            && await GuestStore.FindBrowsersAsync(connection, email, cancellation) is not [], error);
+    }
+
+    private async Task<(List<BuyerPayment> Payments, string? Error)> TryCopyAsync(
+        BuyerSearch search, CancellationToken cancellation)
     {
         // Fraud also hashes placeholder addresses, so an order number must not lead to these rows.
         const string Sql = """
@@ -24,7 +42,7 @@ internal sealed class AssessedBuyerStore(NpgsqlDataSource database, PrivacyServi
             PrivacyServices.Fraud, BuyerSearch.Path, search, cancellation);
         if (reply.Items is not [[_, ..] payments])
         {
-            return [];
+            return ([], reply.Error);
         }
 
         await using var connection = await database.OpenTransactionAsync(cancellation);
@@ -41,18 +59,6 @@ internal sealed class AssessedBuyerStore(NpgsqlDataSource database, PrivacyServi
         };
         await connection.ExecuteAsync(Sql, columns, cancellation);
         await connection.CommitAsync(cancellation);
-        return payments.FindAll(one => one.OrderId is not null && one.OrderId == search.OrderId);
-    }
-
-    /// <summary>Returns whether a guest paid with an address before a time, and has not been erased.</summary>
-    public async Task<bool> HasGuestAsync(string email, DateTimeOffset before, CancellationToken cancellation)
-    {
-        const string Sql =
-            "select exists (select from buyer_emails where email_hash = @email and is_guest and at < @before)";
-
-        await CopyAsync(new BuyerSearch(email, null), cancellation);
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await connection.ExecuteScalarAsync<bool>(Sql, new { email, before }, cancellation)
-            && await GuestStore.FindBrowsersAsync(connection, email, cancellation) is not [];
+        return (payments, null);
     }
 }

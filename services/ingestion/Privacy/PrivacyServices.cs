@@ -99,7 +99,7 @@ internal sealed class PrivacyServices(IConfiguration configuration, IOptions<Api
             error is HttpRequestException or JsonException or OperationCanceledException
             && !cancellation.IsCancellationRequested)
         {
-            return Fail("The service cannot be reached.") with { IsDown = true };
+            return Fail("The service cannot be reached.");
         }
 
         ServiceReply<T> Fail(string error) => new(service, [], error);
@@ -109,5 +109,4 @@ internal sealed class PrivacyServices(IConfiguration configuration, IOptions<Api
 }
 
 /// <summary>What a service has returned, or why it has not.</summary>
-internal sealed record ServiceReply<T>(
-    string Service, IReadOnlyList<T> Items, string? Error = null, bool IsDown = false);
+internal sealed record ServiceReply<T>(string Service, IReadOnlyList<T> Items, string? Error = null);

@@ -1,11 +1,10 @@
-using System.Collections.Concurrent;
 using Ecom.Ingestion.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Jobs;
 
 namespace Ecom.Ingestion.Privacy;
 
-/// <summary>Asks the other services about pending requests until all of them have confirmed.</summary>
+/// <summary>Completes erasures from the reports of the other services, and carries out reinstatements.</summary>
 internal sealed class RequestJob(
     RequestStore requests,
     ReinstatementStore reinstatements,
@@ -18,17 +17,13 @@ internal sealed class RequestJob(
     ILogger<RequestJob> logger)
     : LeasedJob("privacy-requests", TimeSpan.FromSeconds(1), leases, logger)
 {
-    private const string NotErased = "The service has not processed the erasure yet.";
+    private const string NotErased = "The service has not confirmed the erasure yet.";
     private const string OtherKey = "The request was made with another Privacy:HashKey.";
-
-    // A service that is down costs one timeout for each run, not for each request.
-    private readonly ConcurrentDictionary<string, ServiceReply<ErasureStatus>> _down = [];
 
     public override IReadOnlyList<string> Tables => ["privacy_requests"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        _down.Clear();
         foreach (var (request, work) in await requests.ReadDueAsync(cancellation))
         {
             try
@@ -59,8 +54,7 @@ internal sealed class RequestJob(
 
     private static PrivacyRequest Apply(PrivacyRequest request, ServiceReply<ErasureStatus> reply)
     {
-        // The record of an earlier erasure does not count.
-        var isDone = reply.Items.Count > 0 && reply.Items.All(status => status.RequestedAt >= request.RequestedAt);
+        var isDone = reply.Items.Count > 0 && reply.Items.All(status => status.FinishedAt is not null);
         var caseHold = reply.Items.Select(status => status.CaseHold).MaxBy(hold => hold?.Payments);
         var confirmation = isDone
             ? new Confirmation(reply.Service, reply.Items.Max(status => status.FinishedAt))
@@ -75,53 +69,53 @@ internal sealed class RequestJob(
             LegalHold = isDone && reply.Service == PrivacyServices.Fraud
                 ? reply.Items.Select(status => status.LegalHold).MaxBy(hold => hold?.Payments)
                 : request.LegalHold,
-            CaseHold = reply is { Service: PrivacyServices.Fraud, Error: null } ? caseHold : request.CaseHold,
+            CaseHold = reply is { Service: PrivacyServices.Fraud, Items: not [] } ? caseHold : request.CaseHold,
         };
     }
 
     private async Task ConfirmErasureAsync(PrivacyRequest request, RequestWork work, CancellationToken cancellation)
     {
-        var paths = Array.ConvertAll(work.Ids, id => PrivacyServices.GetPath(id, "erasure"));
+        var (reports, next) = (await requests.ReadReportsAsync(request.Id, work, cancellation), request);
         var open = request.Services.Where(service => service.ConfirmedAt is null
             || (service.Name == PrivacyServices.Profiling && request.Destinations.Any(one => one.ConfirmedAt is null)));
-        var replies = await Task.WhenAll(open.Select(async service =>
+        foreach (var name in open.Select(service => service.Name))
         {
-            var reply = _down.GetValueOrDefault(service.Name)
-                ?? await services.GetAsync<ErasureStatus>(service.Name, paths, cancellation);
-            return reply.IsDown ? _down[service.Name] = reply : reply;
-        }));
-        var next = replies.Aggregate(request, Apply);
-        if (next.Services.Except(request.Services).Any(one => one is { Name: PrivacyServices.Fraud, Error: null })
-            && await disputes.EraseAsync(cancellation) is { } error)
-        {
-            next = Apply(next, new(PrivacyServices.Fraud, [], error));
-        }
-
-        if (request.CaseHold is null && replies.Any(one => one is { Service: PrivacyServices.Fraud, Error: null }))
-        {
-            await EraseMissedGuestsAsync(request, work, cancellation);
+            ErasureStatus[] statuses = [.. reports[name]];
+            var error = name == PrivacyServices.Fraud && statuses is not []
+                ? await EraseWhatFraudKnowsAsync(request, work, statuses, cancellation)
+                : null;
+            next = Apply(next, new(name, error is null ? statuses : [], error));
         }
 
         await requests.SaveAsync(next, cancellation);
-
-        // A service that has just come back first gets time to work through its queue.
-        if (next.Services.Intersect(request.Services).Any(service => service.Error == NotErased))
+        if (next.Services.Concat(next.Destinations).Any(one => one.ConfirmedAt is null))
         {
-            await requests.ResendAsync(request.Id, work, cancellation);
+            var hours = next.Services.Any(service => service.Error == NotErased) ? 1 : 24;
+            await requests.ResendAsync(request.Id, work, TimeSpan.FromHours(hours), cancellation);
         }
     }
 
     // Only fraud knows a guest's payment that a checkout sent to it directly, and it may have been down at the request.
-    private async Task EraseMissedGuestsAsync(PrivacyRequest request, RequestWork work, CancellationToken cancellation)
+    // Returns why fraud could not be asked, or null.
+    private async Task<string?> EraseWhatFraudKnowsAsync(
+        PrivacyRequest request, RequestWork work, ErasureStatus[] statuses, CancellationToken cancellation)
     {
-        foreach (var email in work.EmailHashes.Intersect(request.Hashes))
+        foreach (var email in request.CaseHold is null ? work.EmailHashes.Intersect(request.Hashes) : [])
         {
-            if (await assessed.HasGuestAsync(email, request.RequestedAt, cancellation))
+            var (hasGuest, error) = await assessed.HasGuestAsync(email, request.RequestedAt, cancellation);
+            if (error is not null)
+            {
+                return error;
+            }
+
+            if (hasGuest)
             {
                 var guest = new PersonKey($"guest-{email}") { EmailHash = email };
                 await customers.EraseAsync(guest, null, isFollowUp: false, cancellation);
             }
         }
+
+        return statuses.All(one => one.FinishedAt is not null) ? await disputes.EraseAsync(cancellation) : null;
     }
 
     // Ingestion comes last, so that it accepts no event that another service would drop.

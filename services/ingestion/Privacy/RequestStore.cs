@@ -2,11 +2,13 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Ecom.Api;
 using Ecom.Contracts.Customers;
+using Ecom.Contracts.Privacy;
 using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Messaging;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
+using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Microsoft.Extensions.Options;
 using Npgsql;
@@ -150,6 +152,46 @@ internal sealed class RequestStore(
             .ConvertAll(row => (ToRequest(row), Decrypt(row.Work!)));
     }
 
+    /// <summary>Adds a report to the pending erasures that it answers. A final one wins, or else the newest.</summary>
+    public Task RecordAsync(ErasureReported report, CancellationToken cancellation)
+    {
+        const string Sql = """
+            update privacy_requests
+            set reports = reports || jsonb_build_object(@key, jsonb_build_array(@rank, @status::jsonb)),
+                next_attempt_at = now()
+            where hashes && array[@CustomerHash] and kind = 'erasure' and state = 'pending' and requested_at <= @at
+                and coalesce((reports -> @key ->> 0)::bigint, 0) < @rank
+            """;
+
+        var values = new
+        {
+            report.CustomerHash,
+            key = $"{report.Service} {report.IdHash}",
+            rank = report.IsFinal ? long.MaxValue : report.ReportedAt.UtcTicks,
+            status = report.Status.GetRawText(),
+            at = report.RequestedAt.UtcDateTime,
+        };
+        return database.ExecuteAsync(Sql, values, cancellation);
+    }
+
+    /// <summary>Returns the statuses of the services that have reported on all ids of an erasure.</summary>
+    public async Task<ILookup<string, ErasureStatus>> ReadReportsAsync(
+        Guid id, RequestWork work, CancellationToken cancellation)
+    {
+        const string Sql = """
+            select service, status from (
+                select split_part(key, ' ', 1) as service, value ->> 1 as status,
+                    count(*) over (partition by split_part(key, ' ', 1)) as ids
+                from privacy_requests, jsonb_each(reports) where id = @id and split_part(key, ' ', 2) = any(@hashes))
+            as reported where ids = cardinality(@hashes)
+            """;
+
+        string[] hashes = [.. work.Ids.Select(one => personal.Hash(PersonalKind.Customer, one)).Distinct()];
+        var rows = await database.QueryAsync<(string Service, string Json)>(Sql, new { id, hashes }, cancellation);
+        return rows.ToLookup(
+            row => row.Service, row => JsonSerializer.Deserialize<ErasureStatus>(row.Json, JsonSerializerOptions.Web)!);
+    }
+
     /// <summary>Stores the confirmations of a pending request, and completes it if none is missing.</summary>
     public async Task SaveAsync(PrivacyRequest request, CancellationToken cancellation)
     {
@@ -161,7 +203,8 @@ internal sealed class RequestStore(
     public async Task<bool> SaveAsync(
         NpgsqlConnection connection, PrivacyRequest request, CancellationToken cancellation)
     {
-        const string Complete = "state = 'completed', completed_at = greatest(@now, requested_at), work = null";
+        const string Complete =
+            "state = 'completed', completed_at = greatest(@now, requested_at), work = null, reports = default";
         const string Retry = "next_attempt_at = now() + least((now() - created_at) / 20, interval '1 minute')";
 
         var isDone = request.Services.Concat(request.Destinations).All(one => one.ConfirmedAt is not null);
@@ -174,18 +217,19 @@ internal sealed class RequestStore(
             cancellation) == 1;
     }
 
-    /// <summary>Publishes an erasure again, at doubling intervals. A restore may have lost its messages.</summary>
-    public async Task ResendAsync(Guid id, RequestWork work, CancellationToken cancellation)
+    /// <summary>Publishes an erasure again at doubling intervals, in case it or a report was lost.</summary>
+    public async Task ResendAsync(Guid id, RequestWork work, TimeSpan maxInterval, CancellationToken cancellation)
     {
         const string Sql = """
             update privacy_requests set sent_at = now()
-            where id = @id and now() - sent_at > greatest(interval '5 minutes', sent_at - created_at)
+            where id = @id and now() - sent_at > least(@maxInterval, greatest('5 minutes', sent_at - created_at))
             """;
 
         await using var connection = await database.OpenTransactionAsync(cancellation);
-        if (await connection.ExecuteAsync(Sql, new { id }, cancellation) == 1)
+        if (await connection.ExecuteAsync(Sql, new { id, maxInterval }, cancellation) == 1)
         {
-            var messages = work.Messages.Select(one => one with { EventId = Guid.CreateVersion7(clock.GetUtcNow()) });
+            var messages = work.Messages.Select(
+                one => one with { EventId = Guid.CreateVersion7(clock.GetUtcNow()), IsRepeat = true });
             await outbox.AddAsync(
                 connection, [.. messages.Select(one => new OutboxMessage(one.EventId, one))], cancellation);
             await connection.CommitAsync(cancellation);

@@ -45,17 +45,21 @@ internal sealed class ErasureRestoreWriter(
                 where e.kind = 'erasure' and e.hashes && r.hashes and e.requested_at > r.requested_at)),
         added as (
             insert into privacy_requests (id, kind, state, requested_by, reference, requested_at, due_at, completed_at,
-                hashes, confirmations, is_follow_up, work, created_at, reinstated_at)
+                hashes, confirmations, is_follow_up, work, created_at, sent_at, reinstated_at)
             select id, kind, state, requested_by, reference, requested_at, due_at, completed_at,
-                hashes, confirmations, is_follow_up, work, created_at,
+                hashes, confirmations, is_follow_up, work, created_at, 'epoch',
                 case when reinstated_at not in (select requested_at from returned) then reinstated_at end
             from later)
         select hashes from returned
         """;
 
+    // The messages and reports that were in RabbitMQ at the time of the backup are lost.
+    private const string Resend = "update privacy_requests set sent_at = 'epoch' where state = 'pending'";
+
     public async Task RecoverAsync(Restore restore, CancellationToken cancellation)
     {
         var ids = await restore.ReadErasedAsync(cancellation);
+        await database.ExecuteAsync(Resend, null, cancellation);
         await partitions.EnsureAsync(DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime), cancellation);
         foreach (var key in ids.Customers.Select(id => new PersonKey(id) { IsCustomer = true })
             .Concat(ids.Browsers.Select(id => new PersonKey(id))))

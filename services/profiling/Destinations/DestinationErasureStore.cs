@@ -11,6 +11,8 @@ namespace Ecom.Profiling.Destinations;
 internal sealed class DestinationErasureStore(
     NpgsqlDataSource database, DestinationCipher cipher, PersonalData personal) : IErasureDetails
 {
+    public IReadOnlyList<string> Tables => ["destination_erasures", "destinations"];
+
     /// <summary>
     /// Moves all ids of a customer into the queue, in the open transaction. The customer must have left all lists, and
     /// their former ids must still be stored.

@@ -21,6 +21,9 @@ public sealed record CustomerErased
     /// <summary>When erasure was requested, UTC.</summary>
     public required DateTimeOffset RequestedAt { get; init; }
 
+    /// <summary>Whether this repeats an earlier message, because the request is still pending.</summary>
+    public bool IsRepeat { get; init; }
+
     /// <summary>The partition key, which is the customer id.</summary>
     public required string PartitionKey { get; init; }
 }

@@ -20,15 +20,13 @@ internal static class ServiceKeys
     private const string Catalogue = "GET /v1/log/products";
     private const string ModelFiles = "GET /v1/models/*/artefact";
     private const string Changes = "GET /v1/audit/configuration";
+    private const string ErasurePreview = "GET /v1/customers/*/erasure";
     private const string Lists = "GET /v1/recommendations";
 
     private static readonly string[] _common = ["GET /v1/shared-settings/*", "GET /v1/shop"];
 
     private static readonly string[] _people =
-    [
-        "GET /v1/customers/*/export", "GET /v1/customers/*/erasure", "POST /v1/reinstated-ids",
-        "POST /v1/inbox/missing",
-    ];
+        ["GET /v1/customers/*/export", "POST /v1/reinstated-ids", "POST /v1/inbox/missing"];
 
     /// <summary>The requests of each key, by the service that receives them.</summary>
     public static IReadOnlyDictionary<string, Dictionary<string, string[]>> Requests { get; } =
@@ -38,11 +36,11 @@ internal static class ServiceKeys
             {
                 ["feature-store"] = _people,
                 ["recommendation"] = _people,
-                ["profiling"] = _people,
+                ["profiling"] = [.. _people, ErasurePreview],
                 ["analytics"] = _people,
                 ["fraud"] =
                 [
-                    .. _people, "POST /v1/buyers/search", "POST /v1/privacy/erased-payments",
+                    .. _people, ErasurePreview, "POST /v1/buyers/search", "POST /v1/privacy/erased-payments",
                     "POST /v1/held-orders/search",
                 ],
             },

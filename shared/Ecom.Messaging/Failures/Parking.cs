@@ -36,7 +36,7 @@ internal sealed partial class Parking(
     {
         try
         {
-            await queues.DeclareAsync(cancellationToken);
+            await (consumers.AreAwaited ? queues.DeclareAsync(cancellationToken) : Task.CompletedTask);
         }
         catch (BrokerUnreachableException error)
         {

@@ -6,6 +6,9 @@ namespace Ecom.Storage.Erasure;
 /// <summary>Adds a service's own facts to the status of an erasure.</summary>
 public interface IErasureDetails
 {
+    /// <summary>The watched tables that change when an erasure makes progress.</summary>
+    IReadOnlyList<string> Tables { get; }
+
     /// <summary>Returns the status with the service's facts about the person.</summary>
     Task<ErasureStatus> AddAsync(ErasureStatus status, DataSubject subject, CancellationToken cancellation);
 }

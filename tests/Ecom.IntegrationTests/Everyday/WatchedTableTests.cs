@@ -24,8 +24,8 @@ public sealed class WatchedTableTests(SharedShop shop)
     {
         string[] common =
         [
-            "arriving_history", "erased_ids", "merged_customers", "outbox", "parked_messages", "reinstated_ids",
-            "shared_settings",
+            "arriving_history", "erased_ids", "merged_customers", "open_erasures", "outbox", "parked_messages",
+            "reinstated_ids", "shared_settings",
         ];
         var services = shop.Services[name].Services;
         var named = services.GetServices<IHostedService>().OfType<Job>().SelectMany(job => job.Tables);

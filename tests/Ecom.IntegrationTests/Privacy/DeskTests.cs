@@ -161,6 +161,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
             request => request.Services.Count(service => service.ConfirmedAt is null) == 1);
         var register = desk.Hosts["ingestion"].Services.GetRequiredService<NpgsqlDataSource>();
         Assert.Equal((HealthStatus.Healthy, HealthStatus.Degraded), (await CheckAsync(2), await CheckAsync(32)));
+        await AssertRepeatIsOnlyReportedAsync(requested.Id);
         var erasure = await DecideCaseAsync(requested);
         Assert.Equal(1, erasure.LegalHold?.Payments);
         Assert.Matches("Legal hold", await desk.Http.GetStringAsync($"/v1/privacy/requests/{erasure.Id}/confirmation"));
@@ -191,7 +192,7 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
         await desk.CompleteAsync(Task.FromResult(pending));
 
         Assert.Equal(("pending", true, HttpStatusCode.Conflict), (pending.State, pending.Overdue, early.StatusCode));
-        Assert.Equal(new("analytics", null, "The service cannot be reached."), pending.Services[^1]);
+        Assert.Equal(new("analytics", null, "The service has not confirmed the erasure yet."), pending.Services[^1]);
         Assert.Matches("overdue", health);
         Assert.Equal(0, await CountAsync("ingestion", $"privacy_requests where id = '{id}' and work is not null"));
         var found = await desk.PostAsync("/v1/privacy/search", new { text = "kim@example.org" });
@@ -340,6 +341,21 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
     private Task<long> CountAsync(string service, string rows) =>
         Get<NpgsqlDataSource>(service).ExecuteScalarAsync<long>($"select count(*) from {rows}", null, default);
 
+    // After an upgrade or a restore, the register lacks the reports and fraud has no open erasure.
+    private async Task AssertRepeatIsOnlyReportedAsync(Guid id)
+    {
+        const string Holds = "select hold_id from case_holds order by 1";
+
+        var fraud = Get<NpgsqlDataSource>("fraud");
+        var holds = await fraud.QueryAsync<Guid>(Holds, null, default);
+        await fraud.ExecuteAsync("delete from open_erasures", null, default);
+        await ExecuteAsync($"update privacy_requests set reports = default, sent_at = 'epoch' where id = '{id}'");
+
+        await Eventually.ReadAsync(() => CountAsync("fraud", "open_erasures"), count => count > 0);
+
+        Assert.Equal(holds, await fraud.QueryAsync<Guid>(Holds, null, default));
+    }
+
     // Publishes a message that no inbox knows, and waits until every service has consumed it.
     private async Task ReplayAsync<T>(T message)
         where T : class
@@ -354,7 +370,6 @@ public sealed partial class DeskTests(DeskFixture desk) : IClassFixture<DeskFixt
         await Eventually.BeTrueAsync(() => deliveries.Queues.Count == 5);
     }
 
-    // Unlike a consume observer, this also sees a message that a filter has skipped.
     private sealed record Deliveries(Guid MessageId) : IReceiveObserver
     {
         public ConcurrentDictionary<Uri, bool> Queues { get; } = [];

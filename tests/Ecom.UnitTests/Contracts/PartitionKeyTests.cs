@@ -11,7 +11,7 @@ public sealed class PartitionKeyTests
 {
     // Derived messages need no key: each concerns one entity, identified by its id and ordered by version.
     private static readonly string[] _derived =
-        ["Features", "Forecasts", "Fraud", "Models", "Profiles", "Recommendations", "Sales"];
+        ["Features", "Forecasts", "Fraud", "Models", "Privacy", "Profiles", "Recommendations", "Sales"];
 
     [Fact]
     public void Every_shop_event_carries_a_partition_key()
