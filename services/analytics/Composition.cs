@@ -17,13 +17,13 @@ using Ecom.Analytics.Timeline;
 using Ecom.Analytics.Value;
 using Ecom.Analytics.Visits;
 using Ecom.Hosting;
-using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Products;
 using Ecom.Storage.Retention;
 using Ecom.Webhooks;
 using Microsoft.Extensions.Options;
@@ -47,7 +47,6 @@ internal static class Composition
         builder.Services.AddOptions<AnalyticsOptions>().BindSettings(AnalyticsOptions.Section);
         builder.Services.AddSingleton<SalesWriter>().AddSingleton<OrderWriter>().AddSingleton<SalesErasureStore>();
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
-        builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ShopDayStore>().AddHostedService<ShopDayJob>();
         builder.AddMessaging(typeof(Composition).Assembly);
         PeerClient.Register(builder);
@@ -66,7 +65,7 @@ internal static class Composition
     {
         app.MapServiceDefaults();
         app.UseReaderLocale();
-        app.MapProductTotals();
+        app.MapProductTotals(ProductTotalQuery.Sql);
         app.MapLogFill();
         app.MapStats();
         app.MapOrderList();

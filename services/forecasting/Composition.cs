@@ -20,12 +20,12 @@ using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Uploads;
 using Ecom.Forecasting.Variants;
 using Ecom.Hosting;
-using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Products;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Ecom.Forecasting;
@@ -48,7 +48,6 @@ internal static class Composition
         builder.Services.AddSingleton<ReturnHistoryReader>().AddSingleton<ReturnEstimateStore>();
         builder.Services.AddHostedService<ReturnJob>();
         builder.AddServiceClient<MessageLog>("Ingestion");
-        builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.Services.AddSingleton<ForecastStore>();
         builder.Services.AddSingleton<RunStore>().AddSingleton<ArrivingHistoryStore>();
         builder.Services.AddSingleton<ShopEstimateStore>().AddSingleton<PlannedGrowthStore>();
@@ -94,7 +93,7 @@ internal static class Composition
     {
         app.MapServiceDefaults();
         app.UseReaderLocale();
-        app.MapProductTotals();
+        app.MapProductTotals(ProductTotalQuery.Sql);
         app.MapForecasts();
         app.MapMethods();
         app.MapGrowth();

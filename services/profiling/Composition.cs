@@ -1,5 +1,4 @@
 using Ecom.Hosting;
-using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.Settings;
@@ -30,6 +29,7 @@ using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Products;
 using Ecom.Storage.Redis;
 using Ecom.Storage.Restores;
 using Ecom.Storage.Retention;
@@ -86,7 +86,7 @@ internal static class Composition
     public static void MapProfiling(this WebApplication app)
     {
         app.MapServiceDefaults();
-        app.MapProductTotals();
+        app.MapProductTotals(ProductTotalQuery.Sql);
         app.Use(CustomerIdCache.ResolveRequestAsync);
         app.MapProfiles();
         app.MapCustomers();
@@ -144,7 +144,7 @@ internal static class Composition
         builder.Services.AddSingleton<PastSignalReader>();
         builder.Services.AddSingleton<PredictionStore>();
         builder.Services.AddSingleton<ProspectReader>();
-        builder.Services.AddSingleton<MarginReader>().AddSingleton<IProductTotalReader, ProductTotalReader>();
+        builder.Services.AddSingleton<MarginReader>();
         builder.Services.AddSingleton<ScoredCustomerStore>();
     }
 

@@ -1,5 +1,4 @@
 using Ecom.Hosting;
-using Ecom.Hosting.Consistency;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
@@ -32,6 +31,7 @@ using Ecom.Storage.Artefacts;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
+using Ecom.Storage.Products;
 using Ecom.Storage.Redis;
 using Ecom.Storage.Restores;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
@@ -70,7 +70,6 @@ internal static class Composition
         AddServing(builder);
         AddPollingCaches(builder);
         builder.Services.AddSingleton<MergeStore>().AddHosted<CustomerIdCache>();
-        builder.Services.AddSingleton<IProductTotalReader, ProductTotalReader>();
         builder.AddMessaging(typeof(Composition).Assembly);
         AddMetricsAndJobs(builder);
     }
@@ -78,7 +77,7 @@ internal static class Composition
     public static void MapRecommendation(this WebApplication app)
     {
         app.MapServiceDefaults();
-        app.MapProductTotals();
+        app.MapProductTotals(ProductTotalQuery.Sql);
         app.MapRecommendations();
         app.MapBatches();
         app.MapRankings();

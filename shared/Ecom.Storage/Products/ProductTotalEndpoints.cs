@@ -1,37 +1,38 @@
 using System.ComponentModel.DataAnnotations;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Ecom.Storage.Postgres;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
+using Npgsql;
 
-namespace Ecom.Hosting.Consistency;
+namespace Ecom.Storage.Products;
 
 /// <summary>Serves a service's stored totals, so that a client can compare them with a recount of the log.</summary>
 public static class ProductTotalEndpoints
 {
     private const int MaxProducts = 500;
 
-    /// <summary>Maps <c>/v1/consistency/products</c>. Requires an <see cref="IProductTotalReader"/>.</summary>
-    public static void MapProductTotals(this IEndpointRouteBuilder app) =>
-        app.MapPost("/v1/consistency/products", ReadProductTotals)
+    /// <summary>Maps <c>/v1/consistency/products</c>.</summary>
+    /// <param name="app">The service's routes.</param>
+    /// <param name="sql">Selects the totals of each of the <c>@ids</c>, with sales from the day <c>@from</c>.</param>
+    public static void MapProductTotals(this IEndpointRouteBuilder app, string sql)
+    {
+        app.MapPost("/v1/consistency/products", ReadProductTotals).WithName(nameof(ReadProductTotals))
             .WithBodyLimit(BodyLimits.MiB)
             .WithSummary("Returns the stored sales and stock of products, for a comparison with the event log.")
             .WithDescription("Sales include cancelled orders. A value that this service does not store is null.")
             .RequireScope(Scopes.Ops, Scopes.System);
 
-    private static async Task<Results<Ok<List<StoredProductTotals>>, ValidationProblem>> ReadProductTotals(
-        ProductTotalRequest request, IProductTotalReader totals, CancellationToken cancellation) =>
-        request.ProductIds is { Count: > 0 and <= MaxProducts } ids && ids.All(id => id?.Contains('\0') == false)
-            ? TypedResults.Ok(await totals.ReadAsync([.. ids.Distinct()], request.From ?? default, cancellation))
-            : ApiErrors.Invalid("productIds", $"Must be 1 to {MaxProducts} product ids.");
-}
-
-/// <summary>Sums the rows that a service has stored, without any cache.</summary>
-public interface IProductTotalReader
-{
-    /// <summary>Returns one item for each id, with the sales from a day on.</summary>
-    Task<List<StoredProductTotals>> ReadAsync(string[] ids, DateOnly from, CancellationToken cancellation);
+        async Task<Results<Ok<List<StoredProductTotals>>, ValidationProblem>> ReadProductTotals(
+            ProductTotalRequest request, NpgsqlDataSource database, CancellationToken cancellation) =>
+            request.ProductIds is { Count: > 0 and <= MaxProducts } ids && ids.All(id => id?.Contains('\0') == false)
+                ? TypedResults.Ok(await database.QueryAsync<StoredProductTotals>(
+                    sql, new { ids = ids.Distinct().ToArray(), from = request.From ?? default }, cancellation))
+                : ApiErrors.Invalid("productIds", $"Must be 1 to {MaxProducts} product ids.");
+    }
 }
 
 /// <summary>Selects the products whose totals are returned.</summary>
