@@ -169,7 +169,7 @@ public sealed partial class ImportTests
     public async Task Export_and_erasure_cover_rejected_rows_and_waiting_files()
     {
         var email = $"{_id}@shop.example";
-        var faulty = $"{ImportApi.Orders($"{_id}-good", 2)}{_id}-1,2026-03-01,{email},MUG,1,five\n"
+        var faulty = $"{ImportApi.Orders($"{_id}-good", 40)}{_id}-1,2026-03-01,{email},MUG,1,five\n"
             + $"{_id}-2,2026-03-01,other,MUG,1,six\n";
         await _api.Http.PostAsJsonAsync("/v1/identify", new { userId = _id, traits = new { email } });
         var done = await _api.RunAsync(await _api.UploadAsync(faulty));
