@@ -15,7 +15,7 @@ internal sealed class Findings
     public const string DecidedTwice = "decidedTwice";
     public const string NotBitEqual = "notBitEqual";
     public const string Parked = "parked";
-    private const int Examples = 12;
+    private const int Examples = 6;
 
     private readonly Dictionary<string, long> _counts = new()
     {
@@ -51,7 +51,7 @@ internal sealed class Findings
         }
 
         _counts[column] += count;
-        if (_examples.Count < Examples)
+        if (_examples.Count(line => line.StartsWith(column, StringComparison.Ordinal)) < Examples)
         {
             _examples.Add($"{column}: {describe()}");
         }

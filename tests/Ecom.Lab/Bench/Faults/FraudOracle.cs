@@ -25,15 +25,16 @@ internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IRead
         _findings.Add(Findings.Off, stray, () => $"{stray} decisions on payments that nobody made");
         foreach (var (id, decision) in decisions)
         {
+            // A degraded payment is screened again, which replaces the vector of its first decision.
             _findings.Add(
                 Findings.NotBitEqual,
-                decision.Same == true ? 0 : 1,
+                decision.Same ?? decision.Degraded ? 0 : 1,
                 () => $"the decision on {id} does not follow from its vector");
             _findings.Add(Findings.Off, decision.LacksModel ? 1 : 0, () => $"{id} was decided without the model");
         }
 
         var raising = await decisions.Values.ToAsyncEnumerable()
-            .Where(decision => decision is { Decision: not "Allow", Backfill: false })
+            .Where(async (decision, token) => !decision.Backfill && await WasStoppedAsync(decision, token))
             .Select(decision => decision.PaymentId)
             .Where(async (id, token) => !await IsLoneDeclineAsync(id, token))
             .ToHashSetAsync(cancellationToken: cancellation);
@@ -41,6 +42,11 @@ internal sealed class FraudOracle(TrialSystem trial, TrialHistory history, IRead
         await CheckAnnouncedAsync(decisions.Keys, cancellation);
         return _findings;
     }
+
+    private async Task<bool> WasStoppedAsync(StoredDecision first, CancellationToken cancellation) =>
+        first.Decision != "Allow" || (first.Degraded
+            && (string?)(await trial.GetAsync("fraud", $"/v1/decisions/{first.PaymentId}", cancellation))["decision"]
+                != "Allow");
 
     // A declined payment raises an alert only as part of an attack, which depends on the order of arrival.
     private async Task<bool> IsLoneDeclineAsync(string id, CancellationToken cancellation) =>

@@ -72,10 +72,11 @@ internal sealed class TrialSystem : IDisposable
 
         await system.UpAsync(With(variables), report, cancellation);
         var trial = new TrialSystem(instance, system);
-        await Task.WhenAll(
-            from service in ServiceDefinition.All
-            from number in Enumerable.Range(2, options.Replicas - 1)
-            select trial.StartReplicaAsync(service, $"{service.Name}-{number}", cancellation));
+        if (options.Replicas > 1)
+        {
+            await trial.AddReplicasAsync(options.Replicas, cancellation);
+        }
+
         return trial;
     }
 
@@ -174,6 +175,22 @@ internal sealed class TrialSystem : IDisposable
     }
 
     public void Dispose() => Client.Dispose();
+
+    private async Task AddReplicasAsync(int replicas, CancellationToken cancellation)
+    {
+        await using (var connection = await OpenDatabaseAsync(cancellation))
+        {
+            await using var command = new NpgsqlCommand("alter system set max_connections = 400", connection);
+            await command.ExecuteNonQueryAsync(cancellation);
+        }
+
+        await KillAsync(PostgresServer.Name, cancellation);
+        await RestartAsync(PostgresServer.Name, cancellation);
+        await Task.WhenAll(
+            from service in ServiceDefinition.All
+            from number in Enumerable.Range(2, replicas - 1)
+            select StartReplicaAsync(service, $"{service.Name}-{number}", cancellation));
+    }
 
     private async Task StartReplicaAsync(ServiceDefinition service, string name, CancellationToken cancellation)
     {
