@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ecom.Hosting.Telemetry;
+using Ecom.Messaging.Pages;
 using Npgsql;
 using StackExchange.Redis;
 
@@ -19,7 +20,8 @@ namespace Ecom.Messaging;
 /// </para>
 /// <para>
 /// A row that many messages change is written once per batch. While messages keep arriving, each batch may therefore
-/// linger briefly, trading a little latency for less database load.
+/// linger briefly, trading a little latency for less database load. History never waits, because its next page arrives
+/// only when this one is written.
 /// </para>
 /// </remarks>
 /// <typeparam name="T">A message with its inbox entry, as the writer needs it.</typeparam>
@@ -88,12 +90,14 @@ public sealed class MessageBatcher<T>
     /// <param name="cancellation">Cancels the wait. The message may still be written.</param>
     public Task WriteAsync(T message, CancellationToken cancellation)
     {
-        var waiting = new Waiting(message, _getKeys(message), CanWait(message), Activity.Current);
+        var isHistory = PageReader.IsInHistory.Value;
+        var waiting = new Waiting(
+            message, _getKeys(message), !isHistory && CanWait(message), isHistory, Activity.Current);
         bool begins;
         lock (_lock)
         {
             _waiting.AddLast(waiting);
-            if (_waiting.Count >= FlushThreshold)
+            if (isHistory || _waiting.Count >= FlushThreshold)
             {
                 _filled?.TrySetResult();
             }
@@ -138,7 +142,8 @@ public sealed class MessageBatcher<T>
         Task filled;
         lock (_lock)
         {
-            if ((_waiting.Count == 0 && !AlwaysLingers) || _waiting.Count >= FlushThreshold)
+            if ((_waiting.Count == 0 && !AlwaysLingers) || _waiting.Count >= FlushThreshold
+                || _waiting.Any(waiting => waiting.IsHistory))
             {
                 return;
             }
@@ -250,7 +255,7 @@ public sealed class MessageBatcher<T>
         }
     }
 
-    private sealed record Waiting(T Message, IReadOnlyList<long> Keys, bool CanWait, Activity? Trace)
+    private sealed record Waiting(T Message, IReadOnlyList<long> Keys, bool CanWait, bool IsHistory, Activity? Trace)
     {
         public TaskCompletionSource Written { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }

@@ -31,11 +31,15 @@ internal sealed partial class PageReader(
     private static readonly Counter<long> _consumed = _meter.CreateCounter<long>(
         "ecom.messages.paged", "{message}", "Messages consumed from pages. Attributes: `messaging.destination.name`.");
 
+    /// <summary>Whether the caller is consuming a page of history.</summary>
+    public static AsyncLocal<bool> IsInHistory { get; } = new();
+
     /// <summary>Consumes the messages for which the service has a consumer.</summary>
     public async Task ConsumeAsync(ConsumeContext<Page> page, string queue, Dictionary<string, Subscription> consumers)
     {
         await using var scope = services.CreateAsyncScope();
         var (started, isHistory) = (Stopwatch.GetTimestamp(), queue == QueueNames.GetHistory(identity.Name));
+        IsInHistory.Value = isHistory;
         var items = Select(page.Message.Items);
         var failed = await TryAsync(items);
         while (isHistory && failed.Any(one => IsOutage(one.Error)) && Stopwatch.GetElapsedTime(started) < _maxOutage)

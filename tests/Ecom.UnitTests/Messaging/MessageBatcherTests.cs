@@ -1,4 +1,5 @@
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 
 namespace Ecom.UnitTests.Messaging;
 
@@ -83,6 +84,22 @@ public sealed class MessageBatcherTests
         await groups.WriteAsync(6, default).WaitAsync(TimeSpan.FromSeconds(30));
 
         Assert.Equal([[1], [2, 3, 4], [5, 6]], _written);
+    }
+
+    [Fact]
+    public async Task History_does_not_wait_for_a_batch_to_fill()
+    {
+        var groups = new MessageBatcher<int>(3, WriteAsync, linger: TimeSpan.FromHours(1)) { AlwaysLingers = true };
+        PageReader.IsInHistory.Value = true;
+        var first = groups.WriteAsync(1, default);
+        await _firstIsRunning.Task;
+        var second = groups.WriteAsync(2, default);
+
+        _firstMayEnd.SetResult();
+        await Task.WhenAll(first, second).WaitAsync(TimeSpan.FromMinutes(2));
+        await groups.WriteAsync(3, default).WaitAsync(TimeSpan.FromMinutes(2));
+
+        Assert.Equal([[1], [2], [3]], _written);
     }
 
     [Fact]
