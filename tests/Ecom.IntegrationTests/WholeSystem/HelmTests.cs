@@ -83,15 +83,13 @@ public sealed class HelmTests(KubernetesApi api) : IClassFixture<KubernetesApi>
     }
 
     [Fact]
-    public async Task Keda_watches_the_subscribed_queues_of_a_service()
+    public async Task Keda_watches_the_live_queue_of_a_service()
     {
         var rendered = KubernetesApi.AssertClean(
             await api.RenderAsync("--set=keda.enabled=true,keda.services={fraud},podMonitor.enabled=true"));
 
-        Assert.Equal(
-            ServiceDefinition.All.SelectMany(service => Subscribers.GetQueues(service.Name))
-                .Where(queue => queue.StartsWith("fraud-", StringComparison.Ordinal)).Order(StringComparer.Ordinal),
-            rendered.Split("queueName: ").Skip(1).Select(rest => rest.Split(',')[0]));
+        // One replica at a time reads the history queue, so its length is no reason to add more.
+        Assert.Equal(["fraud-live"], rendered.Split("queueName: ").Skip(1).Select(rest => rest.Split(',')[0]));
     }
 
     [Theory]
