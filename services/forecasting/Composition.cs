@@ -23,7 +23,6 @@ using Ecom.Hosting;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
-using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Products;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
@@ -49,7 +48,7 @@ internal static class Composition
         builder.Services.AddHostedService<ReturnJob>();
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.Services.AddSingleton<ForecastStore>();
-        builder.Services.AddSingleton<RunStore>().AddSingleton<ArrivingHistoryStore>();
+        builder.Services.AddSingleton<RunStore>();
         builder.Services.AddSingleton<ShopEstimateStore>().AddSingleton<PlannedGrowthStore>();
         builder.Services.AddSingleton<ForecastBasisStore>();
         builder.Services.AddSingleton<OutlookReader>();

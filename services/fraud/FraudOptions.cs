@@ -47,10 +47,6 @@ internal sealed class FraudOptions
     [DurationRange("01:00:00", "365.00:00:00")]
     public TimeSpan LateAfter { get; init; } = TimeSpan.FromDays(30);
 
-    /// <summary>How long an import must have paused before the rest of it is processed.</summary>
-    [DurationRange("00:00:00", "01:00:00")]
-    public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(1.5);
-
     /// <summary>How long an imported message waits for earlier ones while more keep arriving.</summary>
     [DurationRange("00:00:00", "1.00:00:00")]
     public TimeSpan ImportWait { get; init; } = TimeSpan.FromSeconds(5);

@@ -214,7 +214,7 @@ internal static class Composition
         services.AddSingleton<SavedMappingStore>().AddSingleton<EarlierImportStore>().AddSingleton<HistoryWriter>();
         services.AddSingleton<TakenNumbers>().AddSingleton<ExpectedRejections>();
         services.AddHosted<ImportJob>().AddHostedService<ImportRetentionJob>();
-        services.AddSingleton<FirstTrainingStore>().AddHostedService<FirstTrainingJob>();
+        services.AddSingleton<OpenHistoryStore>().AddSingleton<HistoryEndStore>().AddHostedService<HistoryEndJob>();
     }
 
     // Registers the HTTP intake, which reads request bodies and turns results into responses.

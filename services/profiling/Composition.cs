@@ -27,7 +27,6 @@ using Ecom.Profiling.Segments;
 using Ecom.Storage.Artefacts;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
-using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Products;
 using Ecom.Storage.Redis;
@@ -77,7 +76,7 @@ internal static class Composition
         builder.Services.AddSingleton<IRestoreStep, SegmentRestoreWriter>();
         builder.AddMessaging(typeof(Composition).Assembly);
         builder.Services.AddHostedService<RefillProgressReader>();
-        builder.Services.AddSingleton<ArrivingHistoryStore>().AddSingleton<ProfileUpkeep>().AddSingleton<RefreshPass>();
+        builder.Services.AddSingleton<ProfileUpkeep>().AddSingleton<RefreshPass>();
         builder.Services.AddHostedService<ProfileJob>();
         builder.Services.AddHostedService<RuleJob>().AddHostedService<RepurchaseJob>();
         builder.Services.AddHostedService<AudienceSizeJob>();

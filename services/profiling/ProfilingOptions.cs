@@ -21,10 +21,6 @@ internal sealed class ProfilingOptions
     [DurationRange("00:00:00", "01:00:00")]
     public TimeSpan VisitInterval { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long an import must have paused before its profiles are computed.</summary>
-    [DurationRange("00:00:00.1", "00:05:00")]
-    public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(3);
-
     /// <summary>The minimum time between two passes over all customers after the shop's day changes.</summary>
     [DurationRange("00:00:01", "1.00:00:00")]
     public TimeSpan AgingInterval { get; init; } = TimeSpan.FromMinutes(1);

@@ -30,10 +30,6 @@ internal sealed class RecommendationOptions
     [DurationRange("00:10:00", "90.00:00:00")]
     public TimeSpan SessionLifetime { get; init; } = TimeSpan.FromDays(7);
 
-    /// <summary>How long an import must have paused before the lists of its visitors are computed.</summary>
-    [DurationRange("00:00:00.1", "00:05:00")]
-    public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(3);
-
     /// <summary>
     /// How long a request waits for Redis before it gets a <c>degraded</c> response from memory, which holds popular
     /// products and the last lists of a few thousand visitors.

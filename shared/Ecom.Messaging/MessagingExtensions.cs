@@ -62,7 +62,7 @@ public static class MessagingExtensions
                 Days = options.FailedDays,
                 Setting = "Retention:FailedDays",
             });
-        builder.Services.AddSingleton<Outbox>();
+        builder.Services.AddSingleton<Outbox>().AddSingleton<ArrivingHistoryStore>();
         builder.Services.AddSingleton<Broker>();
         builder.Services.AddSingleton<BrokerWait>();
         builder.Services.AddSingleton<InFlightMessages>();
@@ -103,9 +103,13 @@ public static class MessagingExtensions
         BrokerAddress.Parse(configuration.GetConnectionString("RabbitMq")
             ?? throw new InvalidOperationException("ConnectionStrings:RabbitMq is not configured."));
 
-    /// <summary>Returns a service's own consumers, and that of erasures if it stores personal data.</summary>
+    /// <summary>Returns a service's own consumers, and the shared ones for its projection and its erasures.</summary>
     internal static Type[] FindConsumers(Assembly service) =>
-        [.. Find<IConsumer>(service), .. Find<IErasureStore>(service).Select(_ => typeof(CustomerErasedConsumer))];
+    [
+        .. Find<IConsumer>(service),
+        .. Find<IProjection>(service).Take(1).Select(_ => typeof(HistoryStateConsumer)),
+        .. Find<IErasureStore>(service).Select(_ => typeof(CustomerErasedConsumer)),
+    ];
 
     private static Type[] Find<T>(Assembly service) =>
         Array.FindAll(service.GetTypes(), type => !type.IsAbstract && type.IsAssignableTo(typeof(T)));

@@ -3,9 +3,9 @@ using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Hosting.Telemetry;
+using Ecom.Messaging.Pages;
 using Ecom.Shops;
 using Ecom.Storage.Jobs;
-using Ecom.Storage.Orders;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Forecasting.Refresh;

@@ -1,16 +1,11 @@
 using Ecom.Contracts.Models;
-using Ecom.Forecasting.Runs;
-using Ecom.Storage.Orders;
+using Ecom.Messaging.Pages;
 using MassTransit;
 
 namespace Ecom.Forecasting.Refresh;
 
 /// <summary>Requests forecasts from the complete history. A duplicate only causes another run.</summary>
-internal sealed class HistoryImportedConsumer(RunStore runs, ArrivingHistoryStore history) : IConsumer<HistoryImported>
+internal sealed class HistoryImportedConsumer(ArrivingHistoryStore history) : IConsumer<HistoryImported>
 {
-    public async Task Consume(ConsumeContext<HistoryImported> context)
-    {
-        await runs.RequestFreshRunAsync(context.CancellationToken);
-        await history.ClearAsync(context.CancellationToken);
-    }
+    public Task Consume(ConsumeContext<HistoryImported> context) => history.RequestAsync(context.CancellationToken);
 }

@@ -4,7 +4,7 @@ using Ecom.Forecasting.Runs;
 using Ecom.Forecasting.Sales;
 using Ecom.Forecasting.Variants;
 using Ecom.Messaging;
-using Ecom.Storage.Orders;
+using Ecom.Messaging.Pages;
 
 namespace Ecom.Forecasting.Refresh;
 
@@ -35,7 +35,7 @@ internal sealed class ProductWriter
         {
             if (await SaveAsync([.. alike], cancellation))
             {
-                await (alike.Key ? _history.RecordChangeAsync(cancellation) : _runs.RequestFreshRunAsync(cancellation));
+                await (alike.Key ? _history.RequestAsync(cancellation) : _runs.RequestFreshRunAsync(cancellation));
             }
         }
     }

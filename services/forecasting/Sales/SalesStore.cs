@@ -294,8 +294,6 @@ internal sealed class SalesStore
                 now = _clock.GetUtcNow(),
             },
             cancellation);
-        var imported = lines.Select(one => one.Order).Where(order => order.Backfill).DistinctBy(order => order.OrderId);
-        await ArrivingHistoryStore.RecordOrdersAsync(connection, imported.Count(), cancellation);
     }
 }
 

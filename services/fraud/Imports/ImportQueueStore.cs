@@ -15,7 +15,7 @@ internal sealed record ImportPage(IReadOnlyList<ImportedMessage> Messages, long 
 /// <summary>
 /// Stores the messages of an imported history, which may arrive out of order, and returns them in event-time order.
 /// </summary>
-/// <remarks>A message is due when no message has arrived for a moment, or when it has waited a few seconds.</remarks>
+/// <remarks>A message is due when its import has ended, or when it has waited a few seconds.</remarks>
 internal sealed class ImportQueueStore
 {
     private const int MaxBatchSize = Page.MaxItems;
@@ -51,13 +51,12 @@ internal sealed class ImportQueueStore
     /// <summary>Returns the earliest messages that are due.</summary>
     public async Task<ImportPage> ReadAsync(int limit, CancellationToken cancellation)
     {
-        const string Due = """
+        const string Due = $"""
             with page as (
                 select *, bool_and(received_at < now() - @ImportWait) over (order by at_ms, message_id, position) as old
                 from (select * from imported_messages order by at_ms, message_id, position limit @limit) as earliest)
             select position, at_ms, message_id, queue, type, body from page
-            where old
-                or (select received_at from imported_messages order by position desc limit 1) < now() - @ImportPause
+            where old or not {ArrivingHistoryStore.IsArriving}
             order by at_ms, message_id, position
             """;
         const string Next = """
@@ -68,8 +67,7 @@ internal sealed class ImportQueueStore
             limit 1
             """;
 
-        var due = await _database.QueryAsync<ImportedMessage>(
-            Due, new { _options.ImportPause, _options.ImportWait, limit }, cancellation);
+        var due = await _database.QueryAsync<ImportedMessage>(Due, new { _options.ImportWait, limit }, cancellation);
         var next = due is [.., var last]
             ? await _database.ExecuteScalarAsync<long?>(
                 Next, new { last.AtMs, last.MessageId, last.Position }, cancellation)

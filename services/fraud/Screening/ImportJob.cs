@@ -37,7 +37,7 @@ internal sealed class ImportJob(
     // Imports pause while the online state is lost, because models are not trained on degraded decisions.
     private bool IsLost => generations.Active.IsLost;
 
-    public override IReadOnlyList<string> Tables => ["imported_messages", "generations"];
+    public override IReadOnlyList<string> Tables => ["imported_messages", "arriving_history", "generations"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {

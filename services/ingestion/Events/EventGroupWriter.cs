@@ -28,6 +28,7 @@ internal sealed class EventGroupWriter(
     ErasedIds erased,
     ProductIndex catalogue,
     EventPartitionStore partitions,
+    OpenHistoryStore history,
     ConsentStore consents,
     EventCustomerStore customers,
     EventKeyStore keys,
@@ -49,6 +50,11 @@ internal sealed class EventGroupWriter(
         foreach (var day in received.Select(e => DateOnly.FromDateTime(e.LoggedAt.UtcDateTime)).Distinct())
         {
             await partitions.EnsureAsync(day, cancellation);
+        }
+
+        if (received.Where(e => e is { Backfill: true, Rejection: null }).ToArray() is [_, ..] imported)
+        {
+            await history.ExtendAsync(imported.Count(e => e.Message is OrderPlaced), cancellation);
         }
 
         await using var connection = await database.OpenTransactionAsync(cancellation);

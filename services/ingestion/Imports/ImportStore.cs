@@ -1,4 +1,5 @@
 using Ecom.Import.Sending;
+using Ecom.Ingestion.RawLog;
 using Ecom.Ingestion.Undo;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
@@ -184,10 +185,8 @@ internal sealed class ImportStore(
         if (await connection.ExecuteAsync(Sql, values, cancellation) == 1 && outcome.State == ImportStates.Completed)
         {
             await DeleteFilesAsync(connection, [import.Id], cancellation);
-            if (import.Train)
-            {
-                await FirstTrainingStore.RequestAsync(connection, cancellation);
-            }
+            await connection.ExecuteAsync(
+                import.Train ? HistoryEndStore.FinishAndTrain : OpenHistoryStore.Finish, null, cancellation);
         }
 
         await connection.CommitAsync(cancellation);

@@ -9,19 +9,18 @@ internal sealed class ListingJob(ListingStore store, TimeProvider clock, Leases 
 {
     private static readonly TimeSpan _maxDelay = TimeSpan.FromHours(1);
 
-    private long _position = -1;
     private long? _lastSeen;
     private DateTimeOffset _inferredAt;
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         var (position, now) = (await store.ReadPositionAsync(cancellation), clock.GetUtcNow());
-        var isDue = HasGrown(_position) && !HasGrown(_lastSeen ?? position);
+        var isDue = HasGrown(store.InferredPosition) && !HasGrown(_lastSeen ?? position);
         _lastSeen = position;
-        if (position != _position && (isDue || now - _inferredAt >= _maxDelay))
+        if (position != store.InferredPosition && (isDue || now - _inferredAt >= _maxDelay))
         {
             await store.InferAsync(cancellation);
-            (_position, _inferredAt) = (position, now);
+            _inferredAt = now;
         }
 
         bool HasGrown(long before) => position - before > before / 20;

@@ -20,6 +20,9 @@ internal sealed class ListingStore(NpgsqlDataSource database, CorrectionWriter c
          order by transaction_id desc, position desc limit @MaxEvents) newest
         """;
 
+    /// <summary>The position of the newest event that this process has inferred from, or -1.</summary>
+    public long InferredPosition { get; private set; } = -1;
+
     /// <summary>Returns the position of the newest event, or 0.</summary>
     public Task<long> ReadPositionAsync(CancellationToken cancellation) => database.ExecuteScalarAsync<long>(
         "select position from events order by transaction_id desc, position desc limit 1", null, cancellation);
@@ -73,6 +76,7 @@ internal sealed class ListingStore(NpgsqlDataSource database, CorrectionWriter c
                 or (listing_version < version and (backorders_allowed or not {ProductRow.IsListedSql}))
             """;
 
+        var position = await ReadPositionAsync(cancellation);
         var hasCatalogue =
             await database.ExecuteScalarAsync<bool>(HasCatalogue, new { ProductStore.MinCatalogue }, cancellation);
         var (addOns, ordered) = await ReadAddOnsAsync(cancellation);
@@ -85,6 +89,8 @@ internal sealed class ListingStore(NpgsqlDataSource database, CorrectionWriter c
                 (connection, cause) => ChangeAsync(connection, cause, batch, Infer, cancellation),
                 cancellation);
         }
+
+        InferredPosition = position;
 
         // An add-on stays one after its orders have left the recent events.
         ProductRow Infer(ProductRow row) => row with

@@ -14,6 +14,7 @@ internal sealed class CorrectionWriter(
     Outbox outbox,
     OutboxMonitor backlog,
     EventPartitionStore partitions,
+    OpenHistoryStore history,
     IOptions<IngestionOptions> options,
     TimeProvider clock)
 {
@@ -27,9 +28,9 @@ internal sealed class CorrectionWriter(
         CancellationToken cancellation)
     {
         var messages = new OrderMessages(cause);
-        foreach (var history in histories.Values)
+        foreach (var order in histories.Values)
         {
-            messages.Publish(history);
+            messages.Publish(order);
         }
 
         await OrderStore.SaveAsync(connection, new OrderBook(histories), cancellation);
@@ -63,6 +64,11 @@ internal sealed class CorrectionWriter(
         await LogWriter.AppendAsync(
             connection, events.ConvertAll(one => new LogEntry(one, one.Message!, one.EventId, null)), cancellation);
         var isBulk = events.Count > MaxLiveChanges;
+        if (isBulk)
+        {
+            await history.ExtendAsync(orders: 0, cancellation);
+        }
+
         await outbox.AddAsync(
             connection,
             events.ConvertAll(one => new OutboxMessage(one.EventId, one.Message!) { IsBulk = isBulk }),

@@ -8,7 +8,6 @@ using Ecom.Messaging.Pages;
 using Ecom.Profiling.Events;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
-using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -107,8 +106,6 @@ internal sealed class CustomerHistoryWriter
             await batch.ExecuteNonQueryAsync(cancellation);
         }
 
-        var imported = messages.Count(message => message is OrderPlaced { Backfill: true });
-        await ArrivingHistoryStore.RecordOrdersAsync(connection, imported, cancellation);
         await connection.CommitAsync(cancellation);
     }
 

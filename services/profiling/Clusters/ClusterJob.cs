@@ -1,6 +1,6 @@
+using Ecom.Messaging.Pages;
 using Ecom.Profiling.Algorithms.Clusters;
 using Ecom.Storage.Jobs;
-using Ecom.Storage.Orders;
 
 namespace Ecom.Profiling.Clusters;
 

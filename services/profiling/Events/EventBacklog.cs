@@ -68,7 +68,7 @@ internal sealed partial class EventBacklog(
     }
 
     /// <summary>Returns whether messages wait in the queues or for a slow write right now.</summary>
-    public async Task<bool> IsBusyAsync(CancellationToken cancellation) =>
+    private async Task<bool> IsBusyAsync(CancellationToken cancellation) =>
         _writes.Any(write => clock.GetElapsedTime(write.Value) > _maxWriteTime)
         || !await AreQueuesEmptyAsync(cancellation);
 

@@ -1,5 +1,5 @@
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Audit;
-using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -45,22 +45,15 @@ internal sealed class ChangedCustomerStore(NpgsqlDataSource database)
         return await database.ExecuteAsync(Sql, null, cancellation, timeoutSeconds: 0);
     }
 
-    /// <summary>
-    /// Returns the state of the imported changes. Their import has ended if nothing has arrived for a while, or if part
-    /// of it has waited too long.
-    /// </summary>
-    public async Task<ImportState> ReadImportStateAsync(
-        TimeSpan pause, TimeSpan maxWait, CancellationToken cancellation)
+    /// <summary>Returns the state of the imported changes, which wait five minutes at most for the end.</summary>
+    public async Task<ImportState> ReadImportStateAsync(CancellationToken cancellation)
     {
-        const string Sql = """
-            select max(imported_at) <= now() - make_interval(secs => @Pause)
-                or min(imported_at) <= now() - make_interval(secs => @LongestWait)
-            from changed_customers where imported_at is not null
+        const string Sql = $"""
+            select oldest <= now() - interval '5 minutes' or not {ArrivingHistoryStore.IsArriving}
+            from (select min(imported_at) as oldest from changed_customers) imported where oldest is not null
             """;
 
-        var hasEnded = await database.ExecuteScalarAsync<bool?>(
-            Sql, new { Pause = pause.TotalSeconds, LongestWait = maxWait.TotalSeconds }, cancellation);
-        return hasEnded switch
+        return await database.ExecuteScalarAsync<bool?>(Sql, null, cancellation) switch
         {
             null => ImportState.None,
             false => ImportState.Arriving,

@@ -1,7 +1,7 @@
+using Ecom.Messaging.Pages;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Profiles;
 using Ecom.Profiling.Segments;
-using Ecom.Storage.Orders;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Refresh;

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using Ecom.Algorithms.Customers;
+using Ecom.Messaging.Pages;
 using Ecom.Profiling.Audiences;
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Profiles;
-using Ecom.Storage.Orders;
 
 namespace Ecom.Profiling.Refresh;
 

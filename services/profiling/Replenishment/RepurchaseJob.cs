@@ -1,5 +1,5 @@
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Jobs;
-using Ecom.Storage.Orders;
 
 namespace Ecom.Profiling.Replenishment;
 

@@ -1,5 +1,5 @@
 using Ecom.Contracts.Models;
-using Ecom.Storage.Orders;
+using Ecom.Messaging.Pages;
 using MassTransit;
 
 namespace Ecom.Profiling.Rules;
@@ -11,6 +11,6 @@ internal sealed class HistoryImportedConsumer(RuleStore rules, ArrivingHistorySt
     public async Task Consume(ConsumeContext<HistoryImported> context)
     {
         await rules.RequestRunAsync(context.CancellationToken);
-        await history.EndAsync(context.CancellationToken);
+        await history.RequestAsync(context.CancellationToken);
     }
 }

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Ecom.Hosting.Telemetry;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Jobs;
-using Ecom.Storage.Orders;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Profiling.Rules;

@@ -1,7 +1,7 @@
+using Ecom.Messaging.Pages;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Visitors;
 using Ecom.Storage.Jobs;
-using Microsoft.Extensions.Options;
 
 namespace Ecom.Recommendation.Refresh;
 
@@ -14,21 +14,22 @@ internal sealed class ImportJob(
     BrowserLinkStore links,
     ListUpdater updater,
     CoPurchaseJob together,
-    IOptions<RecommendationOptions> options,
+    ArrivingHistoryStore history,
     Leases leases,
     ILogger<ImportJob> logger)
-    : LeasedJob("import", options.Value.ImportPause, leases, logger)
+    : LeasedJob("import", TimeSpan.FromSeconds(1), leases, logger)
 {
     private const int BatchSize = 500;
 
-    // The maximum wait for an import that never pauses.
+    // The maximum wait for an import that does not end.
     private static readonly TimeSpan _maxWait = TimeSpan.FromMinutes(5);
 
-    public override IReadOnlyList<string> Tables => ["product_days", "bought_orders", "identities"];
+    public override IReadOnlyList<string> Tables => ["product_days", "bought_orders", "identities", "arriving_history"];
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
-        await imported.TakeAsync(options.Value.ImportPause, _maxWait);
+        var isArriving = await history.ReadStateAsync(cancellation) == ImportState.Arriving;
+        await imported.TakeAsync(isArriving ? _maxWait : TimeSpan.Zero);
         var hasImported = false;
         while (await imported.ReadTakenAsync(BatchSize) is { Count: > 0 } visitors)
         {

@@ -36,17 +36,14 @@ internal sealed class ImportedVisitorStore(IConnectionMultiplexer redis, RecentW
         visitors.Count == 0 ? Task.CompletedTask : _batches.WriteAsync(visitors, cancellation);
 
     /// <summary>
-    /// Moves all waiting visitors to the processing set once none has arrived for a while or one has waited too long.
-    /// It does nothing until the previous set has been processed.
+    /// Moves all waiting visitors to the processing set once one has waited for the given time. It does nothing until
+    /// the previous set has been processed.
     /// </summary>
-    public async Task TakeAsync(TimeSpan quiet, TimeSpan maxWait)
+    public async Task TakeAsync(TimeSpan wait)
     {
         var database = redis.GetDatabase();
-        var oldest = await database.SortedSetRangeByRankWithScoresAsync(WaitingKey, 0, 0);
-        var newest = await database.SortedSetRangeByRankWithScoresAsync(WaitingKey, -1, -1);
-
-        // The first visitor may come between the two reads.
-        if (oldest is [var first] && newest is [var last] && (GetAge(last) >= quiet || GetAge(first) >= maxWait))
+        if (await database.SortedSetRangeByRankWithScoresAsync(WaitingKey, 0, 0) is [var oldest]
+            && GetAge(oldest) >= wait)
         {
             await database.KeyRenameAsync(WaitingKey, TakenKey, When.NotExists);
         }

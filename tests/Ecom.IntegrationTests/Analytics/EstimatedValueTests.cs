@@ -16,7 +16,6 @@ public sealed class AmountRulesFixture : FraudFixture
 
     protected override Dictionary<string, string?> Settings { get; } = new()
     {
-        ["Fraud:ImportPause"] = "00:00:00",
         ["Fraud:Rules:large:When"] = "amount >= 10000",
         ["Fraud:Rules:large:Weight"] = "0.95",
         ["Fraud:Rules:large:Text"] = "Large.",

@@ -1,5 +1,6 @@
 using Ecom.Contracts.Models;
 using Ecom.Forecasting.Refresh;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -21,19 +22,25 @@ public sealed class ImportTests : IAsyncLifetime
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_history_is_forecast_once_when_its_end_is_announced_or_it_stops(bool isAnnounced)
+    public async Task A_history_is_forecast_once_at_its_end_if_it_is_large_or_asks_for_it(bool isAnnounced)
     {
         using var early = await _shop.Service.CreateClient("ops").PostAsync("/v1/forecast-runs", null);
-        await PreventPausesAsync();
+        await BeginAsync();
         await ImportAsync(from: 60, days: 60);
         var product = _shop.Product("tea", 5) with { AvailableFrom = LastDay.AddYears(-1), Backfill = true };
         await _shop.PublishAsync(product);
         await ImportAsync(from: 0, days: 60);
         Assert.Equal(0, await _shop.CountAsync("forecasts"));
 
-        await (isAnnounced
-            ? _shop.PublishAsync(new HistoryImported { EventId = Guid.NewGuid(), ImportedAt = LastDay, Kinds = [] })
-            : ExecuteAsync("update arriving_history set last_at = now() - interval '1 minute'"));
+        if (isAnnounced)
+        {
+            await _shop.PublishAsync(
+                new HistoryImported { EventId = Guid.NewGuid(), ImportedAt = LastDay, Kinds = [] });
+            await _shop.SettleAsync();
+            Assert.Equal(0, await _shop.CountAsync("forecasts"));
+        }
+
+        await _shop.PublishAsync(HistoryMarks.End(orders: isAnnounced ? 0 : 120));
         await _shop.SettleAsync();
 
         Assert.Equal(1, await _shop.CountAsync("forecast_runs"));
@@ -43,7 +50,7 @@ public sealed class ImportTests : IAsyncLifetime
     [Fact]
     public async Task Live_sales_and_requests_are_served_during_an_import_but_the_schedule_waits_an_hour_at_most()
     {
-        await PreventPausesAsync();
+        await BeginAsync();
         await ImportAsync(from: 0, days: 56);
         await _shop.ForecastAllAsync();
         await _shop.PassAsync(1);
@@ -60,19 +67,33 @@ public sealed class ImportTests : IAsyncLifetime
     [Fact]
     public async Task A_few_late_orders_wait_for_the_next_run()
     {
-        await PreventPausesAsync();
+        await BeginAsync();
         await ImportAsync(from: 0, days: 10);
         await _shop.ForecastAllAsync();
 
-        await ExecuteAsync("update arriving_history set last_at = now() - interval '1 minute'");
+        await _shop.PublishAsync(HistoryMarks.End(orders: 10));
         await _shop.SettleAsync();
 
         Assert.Equal(1, await _shop.CountAsync("forecast_runs"));
     }
 
-    // With its last arrival in the future, an import cannot end because the machine is slow.
-    private Task PreventPausesAsync() => ExecuteAsync(
-        "insert into arriving_history (began_at, last_at, orders) values (now(), now() + interval '1 day', 0)");
+    [Fact]
+    public async Task A_beginning_that_arrives_after_its_end_holds_nothing_up()
+    {
+        var (begin, end) = (HistoryMarks.Begin(), HistoryMarks.End());
+        await _shop.PublishAsync(end);
+        await _shop.ConsumedAsync();
+        await _shop.PublishAsync(begin);
+        await _shop.ConsumedAsync();
+
+        Assert.Equal(1, await _shop.CountAsync("arriving_history where not is_arriving"));
+    }
+
+    private async Task BeginAsync()
+    {
+        await _shop.PublishAsync(HistoryMarks.Begin());
+        await _shop.ConsumedAsync();
+    }
 
     private async Task ImportAsync(int from, int days)
     {

@@ -35,7 +35,7 @@ public class FraudFixture : IAsyncLifetime
 
     // Most tests cover alerts of single keys, which campaigns would merge.
     protected virtual Dictionary<string, string?> Settings { get; } =
-        new(StrictRules) { ["Fraud:Rings:MinCampaignCustomers"] = "1000", ["Fraud:ImportPause"] = "00:00:00" };
+        new(StrictRules) { ["Fraud:Rings:MinCampaignCustomers"] = "1000" };
 
     /// <summary>Gets the clock of both replicas.</summary>
     protected virtual TimeProvider Clock => TimeProvider.System;

@@ -7,6 +7,8 @@ using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Recovery;
 using Ecom.Fraud.Screening;
 using Ecom.Hosting.Keys;
+using Ecom.IntegrationTests.Infrastructure;
+using Ecom.Messaging.Pages;
 using Ecom.OnlineState;
 using Ecom.Testing;
 using MassTransit;
@@ -20,21 +22,24 @@ namespace Ecom.IntegrationTests.Fraud;
 /// <summary>Holds imported payments back until a test makes them due.</summary>
 public sealed class ImportFixture : FraudFixture
 {
-    protected override Dictionary<string, string?> Settings { get; } =
-        new() { ["Fraud:ImportPause"] = "01:00:00", ["Fraud:ImportWait"] = "03:00:00" };
+    protected override Dictionary<string, string?> Settings { get; } = new() { ["Fraud:ImportWait"] = "03:00:00" };
 }
 
 /// <summary>An imported payment is scored only on earlier events, whatever the order of arrival.</summary>
-public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<ImportFixture>
+public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<ImportFixture>, IAsyncLifetime
 {
     private static readonly DateTimeOffset _start = new(2024, 3, 1, 0, 0, 0, TimeSpan.Zero);
+
+    public Task InitializeAsync() => SaveAsync(HistoryMarks.Begin());
+
+    public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
     public async Task A_shuffled_history_gives_the_same_vectors_as_an_ordered_one()
     {
         var history = new SyntheticHistory(_start.AddYears(1), payments: 520);
         await PublishAsync(history.Shuffled());
-        await AgeAsync(hours: 2, "true");
+        await SaveAsync(HistoryMarks.End());
         await WaitUntilAsync(waiting: 0);
 
         foreach (var (paymentId, expected) in history.VectorsInOrder())
@@ -57,7 +62,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
 
         await PublishAsync([new HistoryImported { EventId = Guid.NewGuid(), ImportedAt = _start, Kinds = kinds }]);
         await PublishAsync([Payment("last", "ending", day: 900)], before: 1);
-        await AgeAsync(hours: 2, "true");
+        await SaveAsync(HistoryMarks.End());
 
         await Eventually.BeTrueAsync(() => stored.Task.IsCompleted);
         var (message, last) = await stored.Task;
@@ -78,7 +83,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
         Assert.NotNull(await FindAsync("trickle-0"));
         Assert.Null(await FindAsync("trickle-2"));
 
-        await AgeAsync(hours: 2, "true");
+        await SaveAsync(HistoryMarks.End());
         await WaitUntilAsync(waiting: 0);
         foreach (var (day, payment) in payments.Index())
         {
@@ -92,7 +97,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
         // PostgreSQL text cannot contain NUL.
         var bad = Payment("parked-1", "parked-1", -9) with { OrderId = "\0" };
         await PublishAsync([Payment("parked-0", "parked-0", -10), bad, Payment("parked-2", "parked-2", -8)]);
-        await AgeAsync(hours: 2, "true");
+        await SaveAsync(HistoryMarks.End());
         await WaitUntilAsync(waiting: 0);
 
         Assert.NotNull(await FindAsync("parked-0"));
@@ -101,6 +106,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
             "select id, queue, message_id from parked_messages");
         Assert.Equal(("fraud-payment-attempted", bad.EventId.ToString()), (queue, messageId));
 
+        await SaveAsync(HistoryMarks.Begin());
         using var ops = fixture.First.CreateClient(Scopes.Ops);
         (await ops.PostAsync(new Uri($"/v1/errors/{id}/replay", UriKind.Relative), null)).EnsureSuccessStatusCode();
         await WaitUntilAsync(waiting: 1);
@@ -115,7 +121,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
         var bad = Payment("unread-0", "unread", -20);
         await PublishAsync([bad, Payment("unread-1", "unread", -19)]);
         await QueryAsync<int>($"update imported_messages set body = '7' where message_id = '{bad.EventId}'; select 1");
-        await AgeAsync(hours: 2, "true");
+        await SaveAsync(HistoryMarks.End());
         await WaitUntilAsync(waiting: 0);
 
         Assert.NotNull(await FindAsync("unread-1"));
@@ -131,7 +137,7 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
         await QueryAsync<int>("update generations set lost_at = now(); select 1");
         await Task.WhenAll(replicas.Select(replica => replica.GetRequiredService<Generations>().RefreshAsync(default)));
         await PublishAsync([Payment("lost", "lost", -30)]);
-        await AgeAsync(hours: 2, "true");
+        await SaveAsync(HistoryMarks.End());
 
         await JobCycle.RunAsync<ImportJob>(fixture.First, fixture.Second);
         await QueryAsync<int>("update generations set lost_at = null; select 1");
@@ -149,6 +155,9 @@ public sealed class ImportOrderTests(ImportFixture fixture) : IClassFixture<Impo
         await Task.WhenAll(messages.Select(message => bus.Publish(message)));
         await WaitUntilAsync(before + messages.Length);
     }
+
+    private Task SaveAsync(HistoryStateChanged change) =>
+        fixture.First.Services.GetRequiredService<ArrivingHistoryStore>().SaveAsync(change, default);
 
     private Task<int> AgeAsync(int hours, string condition) => QueryAsync<int>(
         $"update imported_messages set received_at = now() - interval '{hours} hours' where {condition}; select 1");

@@ -78,6 +78,7 @@ internal sealed class HostedSystem(InstanceDirectory instance) : IAsyncDisposabl
 
             // These delays batch the work of a busy shop. A quiet system must have no work left.
             settings["Ingestion:MatchDelay"] = settings["Analytics:WriteInterval"] = "00:00:00";
+            settings["Ingestion:ImportPause"] = "00:00:01";
             settings["Profiling:VisitInterval"] = settings["Profiling:BacklogSettleTime"] = "00:00:00";
             _settings[service.Name] = settings;
             await StartHostAsync(service.Name);

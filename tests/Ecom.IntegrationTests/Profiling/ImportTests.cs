@@ -1,8 +1,6 @@
-using Ecom.Profiling.Events;
-using Ecom.Profiling.Refresh;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
-using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
@@ -19,7 +17,11 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
         await PromoteAsync(1, ("Loyal", 1_000), ("Champions", 90_000));
         var history = Enumerable.Range(0, Customers).SelectMany(CreateEvents).ToArray();
         new Random(3).Shuffle(history);
+        await PublishAsync(HistoryMarks.Begin());
+        await SettleAsync();
         await Task.WhenAll(history.Concat(history[..50]).Select(sent => PublishAsync(sent.Message, sent.Id)));
+        await ConsumedAsync();
+        await PublishAsync(HistoryMarks.End());
 
         for (var customer = 0; customer < Customers; customer++)
         {
@@ -34,31 +36,7 @@ public sealed class ImportTests(Backends backends) : ProfilingFixture(backends)
         await Eventually.BeTrueAsync(async () => await CountAsync("outbox") == 0);
         await Eventually.BeTrueAsync(() => Task.FromResult(AssignedCustomers >= Customers));
         Assert.Empty(Published);
-
-        // Once each, or twice if the machine stalled for longer than the import pause.
-        Assert.InRange(AssignedCustomers, Customers, 2 * Customers);
-    }
-
-    [Fact]
-    public async Task An_import_has_not_ended_while_a_batch_is_still_being_written()
-    {
-        await PublishAsync(Order("o0", "first", Now));
-        await SettleAsync();
-        await JobCycle.RunAsync<ProfileJob>(Service);
-        var (backlog, slowBatch) = (Service.Services.GetRequiredService<EventBacklog>(), new TaskCompletionSource());
-        await Eventually.BeTrueAsync(async () => !await backlog.IsBusyAsync(default));
-        var writing = backlog.TrackAsync(slowBatch.Task);
-        await Eventually.BeTrueAsync(() => backlog.IsBusyAsync(default));
-
-        await PublishAsync(Order("o1", "imported", Now, backfill: true));
-        await Eventually.BeTrueAsync(async () =>
-            await CountAsync($"changed_customers where imported_at < now() - interval '{ImportPause}'") > 0);
-        await JobCycle.RunAsync<ProfileJob>(Service);
-        Assert.Equal(0, await CountAsync("profiles where customer_id = 'imported'"));
-
-        slowBatch.SetResult();
-        await writing;
-        await Eventually.BeTrueAsync(async () => await CountAsync("profiles where customer_id = 'imported'") == 1);
+        Assert.Equal(Customers, AssignedCustomers);
     }
 
     private int AssignedCustomers => Assigned.Sum(message => message.Customers.Count);

@@ -4,12 +4,12 @@ using Ecom.Api.Profiling;
 using Ecom.Client;
 using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Profiling.Predictions;
-using Ecom.Storage.Postgres;
+using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
-using Npgsql;
 using Xunit;
 using static Ecom.IntegrationTests.Profiling.ShopMessages;
 
@@ -71,11 +71,6 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
         await ImportAsync(isOld[true]);
         await EndImportAsync();
 
-        // With its last arrival in the future, the import cannot end because the machine is slow.
-        await Service.Services.GetRequiredService<NpgsqlDataSource>().ExecuteAsync(
-            "insert into arriving_history (began_at, last_at, orders) values (now(), now() + interval '1 day', 0)",
-            null,
-            default);
         var fittedAt = await ReadFitTimeAsync();
         await ImportAsync(isOld[false]);
         Assert.Equal(fittedAt, await ReadFitTimeAsync());
@@ -85,13 +80,18 @@ public sealed class LifetimeTests(Backends backends) : ProfilingFixture(backends
 
         async Task ImportAsync(IEnumerable<OrderPlaced> orders)
         {
+            await PublishAsync(HistoryMarks.Begin());
+            await ConsumedAsync();
             await Task.WhenAll(orders.Select(PublishAsync));
-            await SettleAsync();
+            await ConsumedAsync();
+            await JobCycle.RunAsync<ProfileJob>(Service);
         }
 
         async Task EndImportAsync()
         {
             await PublishAsync(new HistoryImported { EventId = Guid.NewGuid(), ImportedAt = Now, Kinds = [] });
+            await ConsumedAsync();
+            await PublishAsync(HistoryMarks.End());
             await SettleAsync();
         }
 

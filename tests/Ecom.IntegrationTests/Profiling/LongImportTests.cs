@@ -1,3 +1,4 @@
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Profiling.Refresh;
 using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
@@ -10,8 +11,6 @@ namespace Ecom.IntegrationTests.Profiling;
 /// <summary>Tests profiling while a history import is in progress.</summary>
 public sealed class LongImportTests(Backends backends) : ProfilingFixture(backends)
 {
-    protected override string ImportPause => "00:05:00";
-
     [Fact]
     public async Task Imported_profiles_are_built_after_the_import_and_live_ones_immediately()
     {
@@ -22,6 +21,7 @@ public sealed class LongImportTests(Backends backends) : ProfilingFixture(backen
         await Eventually.BeTrueAsync(() => IsBuiltAsync(redis, "first"));
         await Eventually.BeTrueAsync(async () =>
             await CountAsync("audience_clock where redis_epoch is not null and aged_on is not null") == 1);
+        await PublishAsync(HistoryMarks.Begin());
         await SettleAsync();
 
         await PublishAsync(Order("o1", "old", Now, backfill: true));
@@ -40,6 +40,9 @@ public sealed class LongImportTests(Backends backends) : ProfilingFixture(backen
         await WaitForProfileAsync("old", p => p is { Orders: 1, Views: 2 });
         await JobCycle.RunAsync<ProfileJob>(Service);
         Assert.False(await IsBuiltAsync(redis, "old"));
+
+        await PublishAsync(HistoryMarks.End());
+        await Eventually.BeTrueAsync(() => IsBuiltAsync(redis, "old"));
     }
 
     private static Task<bool> IsBuiltAsync(ConnectionMultiplexer redis, string customer) =>

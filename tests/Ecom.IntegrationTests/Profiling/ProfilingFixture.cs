@@ -37,9 +37,6 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
 
     protected string Redis => _host.Settings["ConnectionStrings:Redis"]!;
 
-    /// <summary>Gets the time without imported events after which an import counts as finished.</summary>
-    protected virtual string ImportPause => "00:00:01";
-
     /// <summary>The service's clock.</summary>
     protected virtual TimeProvider Clock => TimeProvider.System;
 
@@ -71,7 +68,6 @@ public abstract class ProfilingFixture(Backends backends) : IClassFixture<Backen
             ["Storage:Path"] = _storage,
             ["Profiling:AgingInterval"] = "00:00:01",
             ["Profiling:BacklogSettleTime"] = "00:00:00",
-            ["Profiling:ImportPause"] = ImportPause,
             ["Profiling:MinimumBaskets"] = "2",
             ["Profiling:Webhooks:AllowLoopback"] = "true",
             ["Profiling:MinimumConfidence"] = "0.5",

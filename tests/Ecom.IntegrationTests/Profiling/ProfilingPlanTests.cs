@@ -61,8 +61,7 @@ public sealed class ProfilingPlanTests(Backends backends)
             await AssertCheapAsync<ProfileStore>(profiles => RefreshAsync(profiles, due));
         }
 
-        await AssertCheapAsync<ChangedCustomerStore>(
-            changed => changed.ReadImportStateAsync(TimeSpan.Zero, TimeSpan.Zero, default));
+        await AssertCheapAsync<ChangedCustomerStore>(changed => changed.ReadImportStateAsync(default));
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Dapper;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Customers;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Refresh;
@@ -22,7 +23,7 @@ public sealed class ImportTests
     [Fact]
     public async Task Imported_visitors_get_the_same_responses_as_with_the_same_live_history()
     {
-        await using var host = await StartAsync("00:00:01");
+        await using var host = await StartAsync();
         await host.PromoteAsync(_baskets);
         await SendHistoryAsync(host, "live", isImported: false);
         await SendHistoryAsync(host, "imported", isImported: true);
@@ -67,7 +68,9 @@ public sealed class ImportTests
     [Fact]
     public async Task During_an_import_only_lists_of_live_visitors_are_built()
     {
-        await using var host = await StartAsync("00:05:00");
+        await using var host = await StartAsync();
+        await host.PublishAsync(HistoryMarks.Begin());
+        await host.ConsumedAsync();
         var now = DateTimeOffset.UtcNow;
         await host.PublishAsync(Order("buyer", null, now, ("a", 1)) with { Backfill = true });
         await host.PublishAsync(Link("member", "browser", now) with { Backfill = true });
@@ -88,12 +91,15 @@ public sealed class ImportTests
         {
             Assert.Null((await KnownAsync(host, visitor)).State);
         }
+
+        await host.PublishAsync(HistoryMarks.End());
+        await Eventually.ReadAsync(() => KnownAsync(host, "c:buyer"), known => known.State is not null);
     }
 
     [Fact]
     public async Task Imported_views_that_arrive_after_their_sign_in_belong_to_the_customer()
     {
-        await using var host = await StartAsync("00:00:01");
+        await using var host = await StartAsync();
         await host.PromoteAsync(_baskets);
         var at = DateTimeOffset.UtcNow.AddDays(-3);
         await host.PublishAsync(Link("late", "phone", at) with { Backfill = true });
@@ -116,9 +122,9 @@ public sealed class ImportTests
     private static async Task<string> QueryAsync(RecommendationHost host, string query, string name) =>
         string.Join('\n', (await host.QueryAsync(string.Format(null, query, name))).Items);
 
-    private static async Task<RecommendationHost> StartAsync(string pause)
+    private static async Task<RecommendationHost> StartAsync()
     {
-        var host = await RecommendationHost.StartAsync(settings: ("Recommendation:ImportPause", pause));
+        var host = await RecommendationHost.StartAsync();
         await host.SendCatalogueAsync([.. "abcdef".Select(id => Product(id.ToString()))]);
         return host;
     }

@@ -43,7 +43,6 @@ internal sealed class RecommendationHost : IAsyncDisposable
             ["Storage:Path"] = host._storage,
             ["Recommendation:PopularInterval"] = "00:00:01",
             ["Recommendation:SegmentInterval"] = "00:00:01",
-            ["Recommendation:ImportPause"] = "00:00:01",
             ["Recommendation:RedisTimeout"] = "00:01:00",
         };
         foreach (var (key, value) in settings)

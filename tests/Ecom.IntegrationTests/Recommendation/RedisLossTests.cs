@@ -1,6 +1,7 @@
 using Dapper;
 using Ecom.Cli.Services;
 using Ecom.Contracts.Customers;
+using Ecom.IntegrationTests.Infrastructure;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Refresh;
 using Ecom.Recommendation.Visitors;
@@ -27,10 +28,7 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     public async Task InitializeAsync()
     {
         _redis = await backends.StartOwnRedisAsync();
-        _host = await StartAsync(
-            null,
-            ("ConnectionStrings:Redis", _redis.Configuration),
-            ("Recommendation:ImportPause", "00:05:00"));
+        _host = await StartAsync(null, ("ConnectionStrings:Redis", _redis.Configuration));
         await _host.SendCatalogueAsync(Product("a"), Product("b"), Product("c"), Product("d"));
         await _host.PublishAsync(Order("ann", null, _now, ("a", 1)));
         await _host.PublishAsync(Order("bob", null, _now, ("c", 1)));
@@ -45,6 +43,8 @@ public sealed class RedisLossTests(Backends backends) : IClassFixture<Backends>,
     [Fact]
     public async Task Writes_since_the_checkpoint_are_repeated_in_the_same_generation()
     {
+        await _host.PublishAsync(HistoryMarks.Begin());
+        await _host.ConsumedAsync();
         await _host.PublishAsync(Order("ann", null, _now, ("b", 1)));
         await _host.PublishAsync(Order("cy", null, _now, ("d", 1)) with { Backfill = true });
         await _host.ConsumedAsync();

@@ -1,5 +1,7 @@
 using Ecom.Cli.Services;
 using Ecom.Contracts.Customers;
+using Ecom.Contracts.Models;
+using Ecom.Messaging;
 using Ecom.Messaging.Erasures;
 using Ecom.UnitTests.Contracts;
 using MassTransit;
@@ -162,7 +164,9 @@ public sealed class ConsumerTests
     private static IEnumerable<(string Message, string Service)> Consumers(IEnumerable<Type> types) =>
         from type in types
         where type is { IsClass: true, IsAbstract: false }
-        from message in type.IsAssignableTo(typeof(IErasureStore)) ? [typeof(CustomerErased)] : Consumed(type)
+        from message in type.IsAssignableTo(typeof(IErasureStore)) ? [typeof(CustomerErased)]
+            : type.IsAssignableTo(typeof(IProjection)) ? [typeof(HistoryStateChanged), .. Consumed(type)]
+            : Consumed(type)
         select (Messages.GetName(message),
             KebabCaseEndpointNameFormatter.Instance.SanitizeName(type.Namespace!.Split('.')[1]));
 

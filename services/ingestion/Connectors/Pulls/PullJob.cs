@@ -16,7 +16,7 @@ internal sealed partial class PullJob(
     VendorClient client,
     ComparisonSteps comparison,
     CustomerSteps customers,
-    FirstTrainingStore training,
+    HistoryEndStore history,
     ListingStore listing,
     IOptions<IngestionOptions> options,
     TimeProvider clock,
@@ -49,7 +49,7 @@ internal sealed partial class PullJob(
                 && (await connectors.ReadActivityAsync(connector.Id, cancellation)).Pending == 0)
             {
                 await listing.InferAsync(cancellation);
-                await training.RequestAsync(cancellation);
+                await history.FinishAndTrainAsync(cancellation);
                 await connectors.SavePullAsync(connector, connector.Pull with { NeedsTraining = false }, cancellation);
                 Wake();
             }

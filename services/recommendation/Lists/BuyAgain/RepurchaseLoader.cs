@@ -1,12 +1,13 @@
 using Ecom.Algorithms.Repurchase;
 using Ecom.Hosting.Jobs;
+using Ecom.Messaging.Pages;
 using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Lists.BuyAgain;
 
 /// <summary>Reads a sample of recent buyers, to learn what they buy again.</summary>
 internal sealed class RepurchaseLoader(
-    PurchaseStore store, RepurchaseIntervals intervals, ILogger<RepurchaseLoader> logger)
+    PurchaseStore store, RepurchaseIntervals intervals, ArrivingHistoryStore history, ILogger<RepurchaseLoader> logger)
     : PollingCache("repurchase intervals", TimeSpan.FromSeconds(5), logger)
 {
     private const int BatchSize = 200;
@@ -14,10 +15,17 @@ internal sealed class RepurchaseLoader(
     // A small shop is read every few seconds, and the largest sample every seven minutes.
     private static readonly TimeSpan _pausePerLine = TimeSpan.FromMilliseconds(2);
 
-    public override IReadOnlyList<string> Tables => ["bought_orders", "products"];
+    private bool _isLoaded;
+
+    public override IReadOnlyList<string> Tables => ["bought_orders", "products", "arriving_history"];
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
+        if (_isLoaded && await history.ReadStateAsync(cancellation) == ImportState.Arriving)
+        {
+            return;
+        }
+
         var (sample, lines) = (new List<IEnumerable<Purchase>>(), 0);
         var buyers = await store.ReadBuyersAsync(RepurchaseCounts.MaxOrders, cancellation);
         foreach (var batch in buyers.Chunk(BatchSize).TakeWhile(_ => lines < RepurchaseCounts.MaxLines))
@@ -28,6 +36,7 @@ internal sealed class RepurchaseLoader(
         }
 
         intervals.Estimate(sample);
+        _isLoaded = true;
         Pause(lines * _pausePerLine);
     }
 }
