@@ -20,8 +20,8 @@ namespace Ecom.Messaging;
 /// </para>
 /// <para>
 /// A row that many messages change is written once per batch. While messages keep arriving, each batch may therefore
-/// linger briefly, trading a little latency for less database load. History never waits, because its next page arrives
-/// only when this one is written.
+/// linger briefly, trading a little latency for less database load. A page of history is one batch, and never waits for
+/// more, because the next page arrives only when this one is written.
 /// </para>
 /// </remarks>
 /// <typeparam name="T">A message with its inbox entry, as the writer needs it.</typeparam>
@@ -90,7 +90,8 @@ public sealed class MessageBatcher<T>
     /// <param name="cancellation">Cancels the wait. The message may still be written.</param>
     public Task WriteAsync(T message, CancellationToken cancellation)
     {
-        var isHistory = PageReader.IsInHistory.Value;
+        var page = PageReader.HistoryPage.Value;
+        var isHistory = page is not null;
         var waiting = new Waiting(
             message, _getKeys(message), !isHistory && CanWait(message), isHistory, Activity.Current);
         bool begins;
@@ -113,14 +114,15 @@ public sealed class MessageBatcher<T>
 
         if (begins)
         {
-            _ = Task.Run(DrainAsync, CancellationToken.None);
+            _ = DrainAsync(page ?? Task.CompletedTask);
         }
 
         return waiting.Written.Task.WaitAsync(cancellation);
     }
 
-    private async Task DrainAsync()
+    private async Task DrainAsync(Task page)
     {
+        await page.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         while (TakeBatch() is { Count: > 0 } batch)
         {
             var startedAt = Clock.GetTimestamp();

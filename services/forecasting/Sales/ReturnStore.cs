@@ -1,4 +1,5 @@
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -7,7 +8,7 @@ namespace Ecom.Forecasting.Sales;
 /// <summary>Stores returned goods in the table <c>return_lines</c>, where an order's highest version wins.</summary>
 internal sealed class ReturnStore
 {
-    private const int MaxMessages = 256;
+    private const int MaxMessages = Page.MaxItems;
 
     // The statements form one transaction, and the first makes other writers wait.
     private const string Save = """

@@ -1,4 +1,5 @@
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -71,7 +72,7 @@ internal sealed class BrowserLinkStore
             rated_at = greatest(visitor_products.rated_at, excluded.rated_at)
         """;
 
-    private const int MaxMessages = 256;
+    private const int MaxMessages = Page.MaxItems;
 
     private readonly NpgsqlDataSource _database;
     private readonly ErasedIds _erased;

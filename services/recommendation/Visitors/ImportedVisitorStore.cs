@@ -1,5 +1,6 @@
 using Ecom.Hosting.Telemetry;
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using StackExchange.Redis;
 
 namespace Ecom.Recommendation.Visitors;
@@ -17,7 +18,7 @@ internal sealed class ImportedVisitorStore(IConnectionMultiplexer redis, RecentW
     private const string WaitingKey = "recommendation:{imported}:waiting";
     private const string TakenKey = "recommendation:{imported}:taken";
 
-    private const int MaxMessages = 256;
+    private const int MaxMessages = Page.MaxItems;
 
     private readonly MessageBatcher<IReadOnlyCollection<string>> _batches = new(
         MaxMessages,

@@ -31,15 +31,14 @@ internal sealed partial class PageReader(
     private static readonly Counter<long> _consumed = _meter.CreateCounter<long>(
         "ecom.messages.paged", "{message}", "Messages consumed from pages. Attributes: `messaging.destination.name`.");
 
-    /// <summary>Whether the caller is consuming a page of history.</summary>
-    public static AsyncLocal<bool> IsInHistory { get; } = new();
+    /// <summary>While the caller consumes a page of history, a task that ends once all of it is handed over.</summary>
+    public static AsyncLocal<Task?> HistoryPage { get; } = new();
 
     /// <summary>Consumes the messages for which the service has a consumer.</summary>
     public async Task ConsumeAsync(ConsumeContext<Page> page, string queue, Dictionary<string, Subscription> consumers)
     {
         await using var scope = services.CreateAsyncScope();
         var (started, isHistory) = (Stopwatch.GetTimestamp(), queue == QueueNames.GetHistory(identity.Name));
-        IsInHistory.Value = isHistory;
         var items = Select(page.Message.Items);
         var failed = await TryAsync(items);
         while (isHistory && failed.Any(one => IsOutage(one.Error)) && Stopwatch.GetElapsedTime(started) < _maxOutage)
@@ -59,8 +58,11 @@ internal sealed partial class PageReader(
 
         async Task<(PageItem Item, Exception Error)[]> TryAsync(PageItem[] some)
         {
+            var handedOver = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            HistoryPage.Value = isHistory ? handedOver.Task : null;
             var tasks = Array.ConvertAll(
                 some, item => consumers[item.Exchange].ConsumeAsync(page, item, scope.ServiceProvider));
+            handedOver.SetResult();
             await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return
             [

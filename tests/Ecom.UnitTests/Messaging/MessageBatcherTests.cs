@@ -90,7 +90,7 @@ public sealed class MessageBatcherTests
     public async Task History_does_not_wait_for_a_batch_to_fill()
     {
         var groups = new MessageBatcher<int>(3, WriteAsync, linger: TimeSpan.FromHours(1)) { AlwaysLingers = true };
-        PageReader.IsInHistory.Value = true;
+        PageReader.HistoryPage.Value = Task.CompletedTask;
         var first = groups.WriteAsync(1, default);
         await _firstIsRunning.Task;
         var second = groups.WriteAsync(2, default);
@@ -100,6 +100,22 @@ public sealed class MessageBatcherTests
         await groups.WriteAsync(3, default).WaitAsync(TimeSpan.FromMinutes(2));
 
         Assert.Equal([[1], [2], [3]], _written);
+    }
+
+    [Fact]
+    public async Task A_page_of_history_is_one_batch()
+    {
+        var (groups, page) = (new MessageBatcher<int>(3, WriteAsync), new TaskCompletionSource());
+        PageReader.HistoryPage.Value = page.Task;
+        _firstMayEnd.SetResult();
+        var first = groups.WriteAsync(1, default);
+        await Task.WhenAny(first, Task.Delay(50));
+        var second = groups.WriteAsync(2, default);
+
+        page.SetResult();
+        await Task.WhenAll(first, second);
+
+        Assert.Equal([[1, 2]], _written);
     }
 
     [Fact]
