@@ -8,13 +8,15 @@ namespace Ecom.Forecasting;
 
 /// <summary>Stores products, sales and returns. Their ids and versions make that idempotent.</summary>
 internal sealed class Projection(ProductWriter products, SalesStore sales, ReturnStore returns)
-    : IProjection<ProductChanged>, IProjection<OrderPlaced>, IProjection<OrderRefunded>
+    : IProjection<ProductChanged>, IProjection<OrderPlaced>, IProjection<OrderChanged>, IProjection<OrderCancelled>,
+        IProjection<OrderRefunded>
 {
     public Task ApplyAsync(InboxEntry entry, object message, CancellationToken cancellation) => message switch
     {
         ProductChanged product => products.WriteAsync(product, cancellation),
-        OrderPlaced { Source.IsBot: false } order => sales.AddAsync(order, cancellation),
         OrderRefunded refund => returns.SaveAsync(OrderReturns.From(refund), cancellation),
-        _ => Task.CompletedTask,
+        OrderChanged change => Task.WhenAll(
+            sales.SaveAsync(change, cancellation), returns.SaveAsync(OrderReturns.From(change), cancellation)),
+        _ => sales.SaveAsync(message, cancellation),
     };
 }

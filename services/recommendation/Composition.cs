@@ -120,7 +120,7 @@ internal static class Composition
         builder.Services.AddSingleton<RecentWriteStore>();
         builder.Services.AddSingleton<ImportedVisitorStore>();
         builder.Services.AddSingleton<InteractionWriter>().AddSingleton<WishlistWriter>();
-        builder.Services.AddSingleton<OrderWriter>().AddSingleton<SignInWriter>();
+        builder.Services.AddSingleton<OrderWriter>().AddSingleton<OrderChangeWriter>().AddSingleton<SignInWriter>();
         builder.Services.AddSingleton<RedisErasureStore>();
         builder.Services.AddSingleton<ReappearedIds>();
         builder.Services.AddSingleton<ListBuilder>().AddSingleton<ProductSelector>();

@@ -14,9 +14,11 @@ internal sealed class Projection(
     InteractionWriter interactions,
     WishlistWriter wishlists,
     OrderWriter orders,
+    OrderChangeWriter changes,
     SignInWriter signIns)
     : IProjection<ProductChanged>, IProjection<InteractionsRecorded>, IProjection<CustomEventsRecorded>,
-        IProjection<OrderPlaced>, IProjection<CustomerIdentified>
+        IProjection<OrderPlaced>, IProjection<OrderChanged>, IProjection<OrderCancelled>, IProjection<OrderRefunded>,
+        IProjection<CustomerIdentified>
 {
     public Task ApplyAsync(InboxEntry entry, object message, CancellationToken cancellation) => message switch
     {
@@ -24,6 +26,7 @@ internal sealed class Projection(
         InteractionsRecorded seen => interactions.RecordAsync(entry, seen, cancellation),
         CustomEventsRecorded own => wishlists.RecordAsync(entry, own, cancellation),
         OrderPlaced order => orders.RecordAsync(entry, order, cancellation),
-        _ => signIns.RecordAsync(entry, (CustomerIdentified)message, cancellation),
+        CustomerIdentified signIn => signIns.RecordAsync(entry, signIn, cancellation),
+        _ => changes.RecordAsync(entry, message, cancellation),
     };
 }

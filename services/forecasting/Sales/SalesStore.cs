@@ -114,74 +114,16 @@ internal sealed class SalesStore
     private readonly NpgsqlDataSource _database;
     private readonly Shop _shop;
     private readonly TimeProvider _clock;
-    private readonly MessageBatcher<OrderPlaced> _groups;
+    private readonly MessageBatcher<object> _groups;
 
     public SalesStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
     {
         (_database, _shop, _clock) = (database, shop, clock);
-        _groups = new MessageBatcher<OrderPlaced>(MaxOrders, AddBatchAsync);
+        _groups = new MessageBatcher<object>(MaxOrders, SaveBatchAsync);
     }
 
-    /// <summary>Adds an order's lines, batched with other orders. Existing lines are unchanged.</summary>
-    public Task AddAsync(OrderPlaced order, CancellationToken cancellation) => _groups.WriteAsync(order, cancellation);
-
-    /// <summary>Records that an order is cancelled, whether its lines have already arrived or arrive later.</summary>
-    /// <param name="orderId">The order.</param>
-    /// <param name="imported">Whether the cancellation is part of an imported history, which waits for a run.</param>
-    /// <param name="cancellation">Cancels the operation.</param>
-    public async Task CancelAsync(string orderId, bool imported, CancellationToken cancellation)
-    {
-        // Imported lines never lowered the stock.
-        const string OrderProducts =
-            "product_id in (select product_id from demand_lines where order_id = @orderId and imported_at is null)";
-        var sql = $"""
-            insert into cancelled_orders (order_id) values (@orderId) on conflict do nothing;
-            insert into stale_forecasts (product_id)
-            select product_id from order_lines where order_id = @orderId and not @imported;
-            {StockStore.SubtractSales(OrderProducts)}
-            """;
-
-        await using var connection = await _database.OpenTransactionAsync(cancellation);
-        if (await ChangedOrders.FindAsync(connection, [orderId], cancellation) is { Count: 0 })
-        {
-            await connection.ExecuteAsync(sql, new { orderId, imported, now = _clock.GetUtcNow() }, cancellation);
-            await connection.CommitAsync(cancellation);
-        }
-    }
-
-    /// <summary>Replaces an order's lines and cancellation, unless a newer version is stored.</summary>
-    public async Task ChangeAsync(OrderChanged change, CancellationToken cancellation)
-    {
-        const string Delete = "delete from order_lines where order_id = @OrderId returning product_id";
-        const string WithParts = """
-            product_id = any(@products || array(select product_id from bundle_parts where bundle_id = any(@products)))
-            """;
-        var restock = $"""
-            delete from cancelled_orders where order_id = @OrderId;
-            insert into cancelled_orders (order_id) select @OrderId where @isCancelled;
-            insert into stale_forecasts (product_id) select unnest(@products) where @Removed or not @Backfill;
-            {StockStore.SubtractSales(WithParts)}
-            """;
-
-        await using var connection = await _database.OpenTransactionAsync(cancellation);
-        var order = change.Current.Order;
-        if ((order is null && !change.Removed)
-            || await ChangedOrders.AdvanceAsync(connection, [change], one => (one.OrderId, one.Version), cancellation)
-                is [])
-        {
-            return;
-        }
-
-        var removed = await connection.QueryAsync<string>(Delete, new { change.OrderId }, cancellation);
-        string[] products = [.. removed.Union(order?.Lines.Select(line => line.ProductId) ?? [])];
-        var isCancelled = change.Current.Cancellation is not null;
-        await connection.ExecuteAsync(
-            restock,
-            new { change.OrderId, change.Backfill, change.Removed, products, isCancelled, now = _clock.GetUtcNow() },
-            cancellation);
-        await AddLinesAsync(connection, order is { Source.IsBot: false } ? [order] : [], cancellation);
-        await connection.CommitAsync(cancellation);
-    }
+    /// <summary>Saves an order, its cancellation or its new version in a batch. They may come in any order.</summary>
+    public Task SaveAsync(object message, CancellationToken cancellation) => _groups.WriteAsync(message, cancellation);
 
     /// <summary>Reassigns sales to their day in the shop's time zone, in case the zone has changed.</summary>
     public async Task ApplyTimeZoneAsync(CancellationToken cancellation)
@@ -259,12 +201,81 @@ internal sealed class SalesStore
         await _database.QueryAsync<ProductSales>(
             DailySales, new { productIds, window.From, window.To, window.Origin, window.UsualUnits }, cancellation);
 
-    private async Task AddBatchAsync(IReadOnlyList<OrderPlaced> orders, CancellationToken cancellation)
+    private async Task SaveBatchAsync(IReadOnlyList<object> messages, CancellationToken cancellation)
     {
         await using var connection = await _database.OpenTransactionAsync(cancellation);
-        var changed = await ChangedOrders.FindAsync(connection, orders.Select(order => order.OrderId), cancellation);
-        await AddLinesAsync(connection, orders.Where(order => !changed.Contains(order.OrderId)), cancellation);
+        var changes = await ChangedOrders.AdvanceAsync(
+            connection,
+            messages.OfType<OrderChanged>().Where(one => one.Current.Order is not null || one.Removed),
+            one => (one.OrderId, one.Version),
+            cancellation);
+        var (placed, cancelled) = (messages.OfType<OrderPlaced>(), messages.OfType<OrderCancelled>());
+        var changed = await ChangedOrders.FindAsync(
+            connection, placed.Select(one => one.OrderId).Concat(cancelled.Select(one => one.OrderId)), cancellation);
+        await RemoveAsync(connection, changes, cancellation);
+        await CancelAsync(connection, [.. cancelled.Where(one => !changed.Contains(one.OrderId))], cancellation);
+        var orders = placed.Where(one => !changed.Contains(one.OrderId))
+            .Concat(changes.Select(one => one.Current.Order).OfType<OrderPlaced>());
+        await AddLinesAsync(connection, orders.Where(order => !order.Source.IsBot), cancellation);
         await connection.CommitAsync(cancellation);
+    }
+
+    // Imported lines never lowered the stock, and their forecasts wait for a run.
+    private Task CancelAsync(NpgsqlConnection connection, OrderCancelled[] cancelled, CancellationToken cancellation)
+    {
+        const string OrderProducts = """
+            product_id in (select product_id from demand_lines where order_id = any(@orders) and imported_at is null)
+            """;
+        var sql = $"""
+            insert into cancelled_orders (order_id) select unnest(@orders) order by 1 on conflict do nothing;
+            insert into stale_forecasts (product_id) select product_id from order_lines where order_id = any(@live);
+            {StockStore.SubtractSales(OrderProducts)}
+            """;
+
+        var orders = Array.ConvertAll(cancelled, one => one.OrderId);
+        string[] live = [.. cancelled.Where(one => !one.Backfill).Select(one => one.OrderId)];
+        return orders is []
+            ? Task.CompletedTask
+            : connection.ExecuteAsync(sql, new { orders, live, now = _clock.GetUtcNow() }, cancellation);
+    }
+
+    // Takes back the lines and cancellations of changed orders.
+    private async Task RemoveAsync(NpgsqlConnection connection, OrderChanged[] changes, CancellationToken cancellation)
+    {
+        const string Delete = "delete from order_lines where order_id = any(@orders) returning order_id, product_id";
+        const string WithParts = """
+            product_id = any(@products || array(select product_id from bundle_parts where bundle_id = any(@products)))
+            """;
+        var restock = $"""
+            delete from cancelled_orders where order_id = any(@orders);
+            insert into cancelled_orders (order_id) select unnest(@cancelled);
+            insert into stale_forecasts (product_id) select unnest(@stale);
+            {StockStore.SubtractSales(WithParts)}
+            """;
+
+        if (changes is [])
+        {
+            return;
+        }
+
+        var orders = Array.ConvertAll(changes, one => one.OrderId);
+        var lines = (await connection.QueryAsync<(string Order, string Product)>(Delete, new { orders }, cancellation))
+            .ToLookup(line => line.Order, line => line.Product);
+        var values = new
+        {
+            orders,
+            cancelled = changes.Where(one => one.Current.Cancellation is not null).Select(one => one.OrderId).ToArray(),
+            products = GetProducts(changes),
+            stale = GetProducts(changes.Where(one => one.Removed || !one.Backfill)),
+            now = _clock.GetUtcNow(),
+        };
+        await connection.ExecuteAsync(restock, values, cancellation);
+
+        string[] GetProducts(IEnumerable<OrderChanged> some) =>
+        [
+            .. some.SelectMany(one => lines[one.OrderId])
+                .Union(some.SelectMany(one => one.Current.Order?.Lines ?? []).Select(line => line.ProductId)),
+        ];
     }
 
     private async Task AddLinesAsync(

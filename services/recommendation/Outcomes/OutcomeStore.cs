@@ -124,31 +124,27 @@ internal sealed class OutcomeStore(
             cancellation);
     }
 
-    /// <summary>Reverses an order's credit. Call it after the order has been recorded as cancelled.</summary>
-    public async Task CancelAsync(Guid eventId, string orderId, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await CancelAsync(connection, eventId, orderId, cancellation);
-    }
-
-    /// <summary>Reverses the credit of a cancelled order once, by detaching its purchases from it.</summary>
+    /// <summary>Reverses the credit of cancelled orders once, by detaching their purchases.</summary>
     public static async Task CancelAsync(
-        NpgsqlConnection connection, Guid eventId, string orderId, CancellationToken cancellation)
+        NpgsqlConnection connection, (string OrderId, Guid EventId)[] cancelled, CancellationToken cancellation)
     {
         const string Sql = """
             with reversed as (
-                update outcome_events set order_id = null
-                where order_id = @orderId and (select cancelled from bought_orders where order_id = @orderId)
-                returning *)
+                update outcome_events o set order_id = null
+                from unnest(@orders, @events) as cancelled (order_id, cause)
+                where o.order_id = any(@orders) and o.order_id = cancelled.order_id
+                returning o.*, cause)
             insert into outcome_events (
                 event_id, product_id, kind, customer_id, anonymous_id, amount, deductions, occurred_at)
-            select @eventId, product_id, 'cancel', customer_id, anonymous_id, -amount, -deductions, occurred_at
+            select cause, product_id, 'cancel', customer_id, anonymous_id, -amount, -deductions, occurred_at
             from reversed
             order by product_id
             on conflict do nothing
             """;
 
-        await connection.ExecuteAsync(Sql, new { eventId, orderId }, cancellation);
+        var orders = Array.ConvertAll(cancelled, one => one.OrderId);
+        var events = Array.ConvertAll(cancelled, one => one.EventId);
+        await connection.ExecuteAsync(Sql, new { orders, events }, cancellation);
     }
 
     /// <summary>

@@ -1,5 +1,3 @@
-using Ecom.Messaging;
-using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -63,34 +61,19 @@ internal sealed class OrderStore(NpgsqlDataSource database)
         }
     }
 
-    /// <summary>Reverses an order, either now or when it arrives.</summary>
-    /// <returns>The order's visitor, or null if unknown.</returns>
-    public async Task<string?> CancelAsync(InboxEntry message, string orderId, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenTransactionAsync(cancellation);
-        if (await message.TryRecordAsync(connection, cancellation)
-            && await ChangedOrders.FindAsync(connection, [orderId], cancellation) is { Count: 0 })
-        {
-            await CancelAsync(connection, orderId, cancellation);
-            await connection.CommitAsync(cancellation);
-        }
-
-        return await connection.ExecuteScalarAsync<string?>(
-            "select visitor from bought_orders where order_id = @orderId", new { orderId }, cancellation);
-    }
-
-    /// <summary>Reverses an order in the open transaction, unless it is already cancelled.</summary>
-    public static async Task CancelAsync(NpgsqlConnection connection, string orderId, CancellationToken cancellation)
+    /// <summary>Reverses orders in the open transaction, once each, either now or when they arrive.</summary>
+    public static async Task CancelAsync(NpgsqlConnection connection, string[] orders, CancellationToken cancellation)
     {
         const string Sql = """
-            insert into bought_orders (order_id, cancelled) values (@orderId, true)
+            insert into bought_orders (order_id, cancelled) select unnest(@orders), true
             on conflict (order_id) do update set cancelled = true where not bought_orders.cancelled
+            returning order_id
             """;
 
-        if (await connection.ExecuteAsync(Sql, new { orderId }, cancellation) == 1)
+        if (await connection.QueryAsync<string>(Sql, new { orders }, cancellation) is [_, ..] cancelled)
         {
-            await ReverseAsync(connection, [orderId], cancellation);
-            await SoldUnitsRow.ReturnAsync(connection, orderId, cancellation);
+            await ReverseAsync(connection, [.. cancelled], cancellation);
+            await SoldUnitsRow.ReturnAsync(connection, [.. cancelled], cancellation);
         }
     }
 

@@ -1,6 +1,5 @@
 using Ecom.Algorithms.Repurchase;
 using Ecom.Contracts.Orders;
-using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -64,52 +63,33 @@ internal sealed class PurchaseStore(NpgsqlDataSource database)
         return await database.QueryAsync<string>(Sql, new { orders }, cancellation);
     }
 
-    /// <summary>Records a refund once, unless a newer version of its order covers it.</summary>
-    /// <returns>The order's visitor, or null if unknown.</returns>
-    public async Task<string?> RefundAsync(string orderId, OrderRefunded refund, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenTransactionAsync(cancellation);
-        if (await ChangedOrders.FindAsync(connection, [orderId], cancellation) is { Count: 0 })
-        {
-            await AddRefundAsync(connection, orderId, refund, cancellation);
-        }
-
-        await connection.CommitAsync(cancellation);
-        return await connection.ExecuteScalarAsync<string?>(
-            "select visitor from bought_orders where order_id = @orderId", new { orderId }, cancellation);
-    }
-
-    /// <summary>Replaces an order's refunds with those of its new version, in the open transaction.</summary>
-    public static async Task ReplaceRefundsAsync(
-        NpgsqlConnection connection, OrderChanged change, CancellationToken cancellation)
-    {
-        await connection.ExecuteAsync(
-            "delete from refunds where order_id = @OrderId", new { change.OrderId }, cancellation);
-        foreach (var refund in change.Current.Refunds)
-        {
-            await AddRefundAsync(connection, change.OrderId, refund, cancellation);
-        }
-    }
-
-    private static Task AddRefundAsync(
-        NpgsqlConnection connection, string orderId, OrderRefunded refund, CancellationToken cancellation)
+    /// <summary>Replaces the refunds of changed orders and adds others once, in the open transaction.</summary>
+    public static Task SaveRefundsAsync(
+        NpgsqlConnection connection,
+        OrderChanged[] changes,
+        IEnumerable<OrderRefunded> refunds,
+        CancellationToken cancellation)
     {
         const string Sql = """
+            delete from refunds where order_id = any(@changed);
             insert into refunds (order_id, event_id, products, quantities, total)
-            values (@orderId, @EventId, @Products, @Quantities, @Amount)
+            select * from json_to_recordset(@rows::json)
+                as sent (order_id text, event_id uuid, products text[], quantities int[], amount bigint)
             on conflict do nothing
             """;
 
-        return connection.ExecuteAsync(
-            Sql,
-            new
+        var rows = changes
+            .SelectMany(one => one.Current.Refunds, (one, refund) => refund with { OrderId = one.OrderId })
+            .Concat(refunds)
+            .Select(refund => new
             {
-                orderId,
+                refund.OrderId,
                 refund.EventId,
-                Products = refund.Lines.Select(line => line.ProductId).ToArray(),
-                Quantities = refund.Lines.Select(line => line.Quantity).ToArray(),
+                Products = refund.Lines.Select(line => line.ProductId),
+                Quantities = refund.Lines.Select(line => line.Quantity),
                 refund.Total.Amount,
-            },
-            cancellation);
+            });
+        var changed = Array.ConvertAll(changes, one => one.OrderId);
+        return connection.ExecuteAsync(Sql, new { changed, rows = JsonRows.Serialize(rows) }, cancellation);
     }
 }

@@ -53,15 +53,16 @@ internal sealed record SoldUnitsRow(string ProductId, string OrderId, int Units,
             cancellation);
     }
 
-    /// <summary>Returns a cancelled order's units to stock, in the open transaction.</summary>
-    public static Task ReturnAsync(NpgsqlConnection connection, string orderId, CancellationToken cancellation)
+    /// <summary>Returns the units of cancelled orders to stock, in the open transaction.</summary>
+    public static Task ReturnAsync(NpgsqlConnection connection, string[] orders, CancellationToken cancellation)
     {
         const string Sql = """
             with back as (
-                delete from sold_units where order_id = @orderId returning product_id, units, placed_at
+                delete from sold_units where order_id = any(@orders) returning product_id, units, placed_at
             ), held as materialized (
-                select product_id, units from products join back using (product_id)
-                where placed_at > told_at
+                select product_id, units from products join (
+                    select product_id, sum(units)::int as units from products join back using (product_id)
+                    where placed_at > told_at group by product_id) returned using (product_id)
                 order by product_id
                 for update of products
             )
@@ -72,6 +73,6 @@ internal sealed record SoldUnitsRow(string ProductId, string OrderId, int Units,
             where products.product_id = held.product_id
             """;
 
-        return connection.ExecuteAsync(Sql, new { orderId }, cancellation);
+        return connection.ExecuteAsync(Sql, new { orders }, cancellation);
     }
 }

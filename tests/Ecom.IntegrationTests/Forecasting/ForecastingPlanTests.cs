@@ -189,9 +189,9 @@ public sealed partial class ForecastingPlanTests(Backends backends)
             ReceivedAt = now,
             PartitionKey = "p1",
         };
-        await AssertCheapAsync<SalesStore>(store => store.AddAsync(order, default));
-        await AssertCheapAsync<SalesStore>(store => store.CancelAsync("new", imported: false, default));
-        await AssertCheapAsync<SalesStore>(store => store.ChangeAsync(SampleOrder.Replace(order), default));
+        await AssertCheapAsync<SalesStore>(store => store.SaveAsync(order, default));
+        await AssertCheapAsync<SalesStore>(store => store.SaveAsync(SampleOrder.Cancel(order), default));
+        await AssertCheapAsync<SalesStore>(store => store.SaveAsync(SampleOrder.Replace(order), default));
         await AssertCheapAsync<ReturnStore>(store => store.SaveAllAsync([new("op1-1", 2, [])], default));
         await AssertCheapAsync<ReturnHistoryReader>(reader => reader.ReadVersionAsync(default));
         await AssertCheapAsync<StockStore>(store => store.UpsertAsync([soldOut], default));

@@ -137,7 +137,7 @@ public sealed class PriceAdviceTests : IAsyncLifetime
                 40 * Math.Exp(-Math.Pow((day - cut + 40) / 70.0, 2)) * (day < cut ? 1 : Math.Pow(0.7, truth)),
                 day < cut ? 20 : 14));
             var order = Order($"{day}", "socks", 1, LastDay.AddDays(day + 1 - Days));
-            await sales.AddAsync(order with { Lines = [Line("socks", 2_000, 20), .. dresses] }, default);
+            await sales.SaveAsync(order with { Lines = [Line("socks", 2_000, 20), .. dresses] }, default);
         }
 
         await _shop.ForecastAllAsync();
@@ -202,7 +202,7 @@ public sealed class PriceAdviceTests : IAsyncLifetime
             order = change(order with { Lines = [order.Lines[0] with { UnitPrice = Pence(price) }] }, price);
             var total = order.Lines.Sum(line => line.UnitPrice.Amount * line.Quantity);
             var paid = order.Total with { Amount = total, BaseAmount = total };
-            return sales.AddAsync(order with { Total = paid }, default);
+            return sales.SaveAsync(order with { Total = paid }, default);
         }));
         await _shop.ConsumedAsync();
     }

@@ -24,6 +24,15 @@ internal sealed record SampleOrder(string Id)
     };
 
     /// <summary>A version of the order. Goods have one letter for each unit, as in "aab".</summary>
+    public static OrderCancelled Cancel(OrderPlaced order) => new()
+    {
+        EventId = Guid.NewGuid(),
+        OrderId = order.OrderId,
+        CancelledAt = order.PlacedAt,
+        ReceivedAt = order.ReceivedAt,
+        PartitionKey = order.PartitionKey,
+    };
+
     public string Version(int? minute, string goods, string user = "ann", object? more = null) => Track(
         "Order Completed",
         0,

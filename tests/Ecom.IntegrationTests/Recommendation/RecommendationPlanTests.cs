@@ -174,9 +174,12 @@ public sealed class RecommendationPlanTests(Backends backends)
                 Basket = new Basket("new", "c:c1", DateOnly.FromDateTime(now.UtcDateTime), ["p1", "p2"]),
             },
             default));
-        await AssertCheapAsync<OrderStore>(store => store.CancelAsync(Entry(), "new", default));
-        var change = SampleOrder.Replace(RecommendationHost.Order("c1", null, now, ("p1", 5)) with { OrderId = "new" });
-        await AssertCheapAsync<OrderChangeStore>(store => store.ApplyAsync(Entry(), change, default));
+        var order = RecommendationHost.Order("c1", null, now, ("p1", 5)) with { OrderId = "new" };
+        foreach (var change in (object[])[SampleOrder.Cancel(order), SampleOrder.Replace(order)])
+        {
+            await AssertCheapAsync<OrderChangeStore>(store => store.ApplyAsync([new(Entry(), "new", change)], default));
+        }
+
         await AssertCheapAsync<BrowserLinkStore>(
             store => store.AddAsync(Entry(), "c1", "b2", DateTimeOffset.UtcNow, default));
         await AssertCheapAsync<BrowserLinkStore>(
