@@ -17,7 +17,7 @@ internal sealed record ProductStock
     /// <summary>No order is proposed more days than this before its last day, unless the terms ask for it.</summary>
     public const int MaxDaysEarly = 60;
 
-    /// <summary>A variant that sold in this many days before its forecast is replaced when it is sold out.</summary>
+    /// <summary>A variant that sold in this many days, including today, is replaced when it is sold out.</summary>
     public const int RecentDays = 56;
 
     public required string ProductId { get; init; }

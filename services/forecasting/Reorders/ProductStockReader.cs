@@ -78,8 +78,8 @@ internal sealed class ProductStockReader(
                        where product_id = supply.product_id and cancelled_at is null and placed_at >= last_day_since)
                        as is_bought,
                    group_id is not null and coalesce(stock, 1) = 0 and exists (
-                       select from order_lines line
-                       where product_id = wanted.product_id and day > forecasts.origin - {ProductStock.RecentDays}
+                       select from demand_lines line
+                       where product_id = wanted.product_id and day > @today::date - {ProductStock.RecentDays}
                          and not exists (select from cancelled_orders where order_id = line.order_id offset 0)
                        offset 0) as is_selling_variant,
                    {PricePlanStore.IsCleared} as is_cleared, {RestockingStore.IsRestocked} as is_restocked

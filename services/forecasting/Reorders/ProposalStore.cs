@@ -188,14 +188,15 @@ internal sealed class ProposalStore(NpgsqlDataSource database, PurchaseStore pur
     private async Task<List<ReorderProposal>> ExplainAsync(List<ReorderProposal> rows, CancellationToken cancellation)
     {
         const string Sql = """
-            select product_id, coalesce(sum(units) filter (where day > @today::date - 56), 0), sum(units)
+            select product_id, coalesce(sum(units) filter (where day > @today::date - @RecentDays), 0), sum(units)
             from demand_lines as line
             where product_id = any(@ids) and day > @today::date - 365
               and not exists (select from cancelled_orders where order_id = line.order_id)
             group by product_id
             """;
 
-        var wanted = new { ids = rows.Select(row => row.ProductId).ToArray(), today = shop.GetDay(clock.GetUtcNow()) };
+        var ids = rows.Select(row => row.ProductId).ToArray();
+        var wanted = new { ids, today = shop.GetDay(clock.GetUtcNow()), ProductStock.RecentDays };
         var sales = (await database.QueryAsync<(string Id, long Weeks, long Year)>(Sql, wanted, cancellation))
             .ToDictionary(sold => sold.Id);
         return rows.ConvertAll(row => row with

@@ -83,6 +83,10 @@ public sealed class AssortmentTests(Backends backends) : IClassFixture<Backends>
         await shop.ForecastAllAsync();
 
         Assert.Equal(["37"], await ProposedAsync(shop));
+
+        // The sale is now 56 days old, so sold56Days leaves it out, however old the forecast is.
+        shop.Clock.Now = shop.Clock.Now.AddDays(5);
+        Assert.Empty(await ProposedAsync(shop));
     }
 
     [Fact]

@@ -70,7 +70,7 @@ internal sealed class ProposalBuyer(int threads, CancellationToken cancellation)
             Today = _firstDay.AddDays(day),
             Stock = (int)stock.OnHand,
             IsSellingVariant = _sold[product].Group is not null && Array.Exists(
-                _sold[product].Lines, line => line.Day < day && line.Day >= day - ProductStock.RecentDays),
+                _sold[product].Lines, line => line.Day < day && line.Day > day - ProductStock.RecentDays),
             Returns = GetReturns(product, day),
             Deliveries = [.. stock.OnOrder.Select(order =>
                 new OpenDelivery(default, _firstDay.AddDays(order.Day), order.Units, Late: false))],
