@@ -86,17 +86,17 @@ internal sealed class CorrectionStore(NpgsqlDataSource database, Shop shop, Time
     /// <summary>Stores the forecast units for the corrected days, for later comparison with actual sales.</summary>
     public async Task RecordForecastsAsync(IReadOnlyCollection<Correction> corrections, CancellationToken cancellation)
     {
+        const string Sql = """
+            update corrections
+            set uncorrected = sent.uncorrected, corrected = sent.corrected, judged_from = sent.judged_from,
+                judged_until = sent.judged_until
+            from json_populate_recordset(null::corrections, @rows::json) as sent
+            where corrections.correction_id = sent.correction_id and corrections.factor = sent.factor
+            """;
+
         if (corrections.Count > 0)
         {
-            await database.ExecuteAsync(
-                """
-                update corrections
-                set uncorrected = @Uncorrected, corrected = @Corrected, judged_from = @JudgedFrom,
-                    judged_until = @JudgedUntil
-                where correction_id = @CorrectionId and factor = @Factor
-                """,
-                corrections,
-                cancellation);
+            await database.ExecuteAsync(Sql, new { rows = JsonRows.Serialize(corrections) }, cancellation);
         }
     }
 

@@ -160,38 +160,44 @@ internal sealed class PurchaseStore(NpgsqlDataSource database, PurchaseReader re
         bool isDelivery,
         CancellationToken cancellation)
     {
+        const string Sent = """
+            json_to_recordset(@rows::json) as sent (line_id uuid, position int, product_id text, article_number text,
+                unit_cost bigint, unit_price bigint, quantity int, received_quantity int, cancelled boolean,
+                expected_at timestamptz, listed int)
+            """;
+
         // Setting received_at adds the units to the stock.
         var sql = $"""
             insert into purchase_orders as line (order_id, product_id, supplier, unit_cost, quantity, received_quantity,
                 placed_at, placed_by, expected_at, cancelled_at, cancelled_by)
-            values (@LineId, @ProductId, @Supplier, @UnitCost, @Quantity, @ReceivedQuantity, @placedAt, @by,
-                @expectedAt, case when @Cancelled then @now end, case when @Cancelled then @by end)
+            select line_id, product_id, @Supplier, unit_cost, quantity, received_quantity, @placedAt, @by,
+                expected_at, case when cancelled then @now end, case when cancelled then @by end
+            from {Sent}
             on conflict (order_id) do update
             set supplier = excluded.supplier, unit_cost = excluded.unit_cost, quantity = excluded.quantity,
                 received_quantity = excluded.received_quantity, {(isDelivery ? "received_at = @now," : "")}
                 placed_at = case when @isRedated then excluded.placed_at else line.placed_at end,
-                expected_at = case when @isMoved then excluded.expected_at else line.expected_at end,
+                expected_at = case when line.order_id = any(@moved) then excluded.expected_at else line.expected_at end,
                 cancelled_at = coalesce(line.cancelled_at, excluded.cancelled_at),
                 cancelled_by = coalesce(line.cancelled_by, excluded.cancelled_by);
 
             insert into purchase_order_lines (order_id, header_id, position, article_number, unit_price)
-            values (@LineId, @OrderId, @Position, @ArticleNumber, @UnitPrice)
+            select line_id, @OrderId, position, article_number, unit_price from {Sent}
             on conflict (order_id) do update
             set article_number = excluded.article_number, unit_price = excluded.unit_price;
 
             insert into listed_receipts (product_id, listed_at, units)
-            select @ProductId, @now, @listed where @listed > 0
+            select product_id, @now, listed from {Sent} where listed > 0
             """;
 
         var (now, isRedated) = (clock.GetUtcNow(), before?.PlacedAt != order.PlacedAt);
-        var rows =
+        var placedAt = isRedated || order.IsImported ? order.PlacedAt.ToUniversalTime() : now;
+        var lines =
             from line in order.Lines
             let stored = before?.Lines.ElementAtOrDefault(line.Position - 1)
             where line != stored || isRedated || before?.Supplier != order.Supplier
             select new
             {
-                order.OrderId,
-                order.Supplier,
                 line.LineId,
                 line.Position,
                 line.ProductId,
@@ -201,15 +207,14 @@ internal sealed class PurchaseStore(NpgsqlDataSource database, PurchaseReader re
                 line.Quantity,
                 line.ReceivedQuantity,
                 line.Cancelled,
-                placedAt = isRedated || order.IsImported ? order.PlacedAt.ToUniversalTime() : now,
-                expectedAt = ToTime(line.ExpectedOn, shop),
-                isMoved = line.ExpectedOn != stored?.ExpectedOn,
-                listed = isDelivery || stored is null ? 0 : line.ReceivedQuantity - stored.ReceivedQuantity,
-                isRedated,
-                now,
-                @by,
+                ExpectedAt = ToTime(line.ExpectedOn, shop),
+                IsMoved = line.ExpectedOn != stored?.ExpectedOn,
+                Listed = isDelivery || stored is null ? 0 : line.ReceivedQuantity - stored.ReceivedQuantity,
             };
-        return connection.ExecuteAsync(sql, rows.ToArray(), cancellation);
+        var rows = JsonRows.Serialize(lines);
+        Guid[] moved = [.. lines.Where(line => line.IsMoved).Select(line => line.LineId)];
+        return connection.ExecuteAsync(
+            sql, new { order.OrderId, order.Supplier, rows, moved, placedAt, isRedated, now, by }, cancellation);
     }
 
     private async Task<Purchase> AuditAsync(
