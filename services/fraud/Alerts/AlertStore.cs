@@ -263,7 +263,8 @@ internal sealed class AlertStore(
             Payments = row.Outcome is null ? null : [.. payments[row.AlertId]],
         })).ToArray();
         await EventLogStore.AddAsync(connection, [.. notifications.Select(one => one.Event)], cancellation);
-        await outbox.AddAsync(connection, [.. notifications.Select(one => one.Message)], cancellation);
+        await outbox.AddAsync(
+            connection, [.. notifications.Select(one => one.Message), HoldSignal.Create()], cancellation);
     }
 
     private static object ToAudit(AlertRow row) => new { row.State, row.Outcome, row.Assignee, row.AcknowledgedBy };

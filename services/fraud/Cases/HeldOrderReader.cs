@@ -9,6 +9,7 @@ using Npgsql;
 namespace Ecom.Fraud.Cases;
 
 /// <summary>Tells ingestion which orders its connectors must hold in the shop.</summary>
+/// <remarks>Ingestion waits for a <see cref="Payments.HoldSignal"/>, so time alone must change no hold.</remarks>
 internal static class HeldOrderReader
 {
     // A recent verdict is included because ingestion may not have seen its alert while that was open.

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Ecom.Fraud.Payments;
+using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -40,11 +42,14 @@ internal static class DecisionUpdateQuery
             Json(decision.Listed),
             Json(decision.LateResult),
             Json(decision.Revisions));
-        if (decision.Revisions[^1].Result.OrderId is not null)
+
+        // A result can name the order or decline the payment, and so change a hold without changing an alert or label.
+        batch.Add(
+            "update labels set published = false where payment_id = $1 and counted is not null",
+            Param(decision.PaymentId));
+        if (decision.AlertId is not null)
         {
-            batch.Add(
-                "update labels set published = false where payment_id = $1 and counted is not null",
-                Param(decision.PaymentId));
+            Outbox.Add(batch, [HoldSignal.Create()]);
         }
 
         if (!decision.OutcomeCounted)

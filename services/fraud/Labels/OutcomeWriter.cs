@@ -63,10 +63,8 @@ internal sealed class OutcomeWriter(NpgsqlDataSource database, Outbox outbox) : 
         }
 
         var rows = await connection.QueryAsync<Row>(Read, new { ids = isImported.Keys.ToArray() }, cancellation);
-        await outbox.AddAsync(
-            connection,
-            rows.ConvertAll(row => new OutboxMessage(Guid.NewGuid(), row.ToMessage(isImported[row.PaymentId]))),
-            cancellation);
+        var outcomes = rows.Select(row => new OutboxMessage(Guid.NewGuid(), row.ToMessage(isImported[row.PaymentId])));
+        await outbox.AddAsync(connection, [.. outcomes, HoldSignal.Create()], cancellation);
         await connection.CommitAsync(cancellation);
         return true;
     }

@@ -108,7 +108,8 @@ internal sealed class AlertWriter(
         await CaseLinkStore.AddAsync(connection, suspicion, linked.Links, cancellation);
         await EventLogStore.AddAsync(
             connection, [.. notifications.Select(one => one.Event), .. merges, .. caseEvents], cancellation);
-        await outbox.AddAsync(connection, [.. notifications.Select(one => one.Message)], cancellation);
+        await outbox.AddAsync(
+            connection, [.. notifications.Select(one => one.Message), HoldSignal.Create()], cancellation);
         return alertId;
     }
 

@@ -254,7 +254,7 @@ internal sealed class RevisedAlertWriter(
         var notification = AlertNotification.From(update);
         await EventLogStore.AddAsync(
             connection, [notification.Event, .. changed.Select(CaseWriter.ToEvent)], cancellation);
-        await outbox.AddAsync(connection, [notification.Message], cancellation);
+        await outbox.AddAsync(connection, [notification.Message, HoldSignal.Create()], cancellation);
     }
 
     // A case that the team has closed keeps its outcome, so an alert that is open again gets a new one.

@@ -1,11 +1,15 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Services;
 using Ecom.Cli.Verify;
 using Ecom.Hosting.Keys;
+using Ecom.Ingestion.Connectors.Holds;
 using Ecom.IntegrationTests.Connectors;
 using Ecom.Storage.Customers;
 using Ecom.Testing;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit;
 using static Ecom.IntegrationTests.Connectors.VendorSamples;
 
@@ -163,6 +167,43 @@ public sealed class OrderHoldTests(EmptyShop shop) : IClassFixture<EmptyShop>, I
 
         await shop.WithKey("admin").PostAsync("ingestion", $"/v1/customers/{_id}/erase");
         Assert.Null(await ReadHoldAsync());
+    }
+
+    [Fact]
+    public async Task An_order_that_is_named_and_sent_late_is_held_and_then_causes_no_calls_to_fraud()
+    {
+        await ConnectAsync(isShopify: false);
+        var (paymentId, email) = ($"checkout-{_id}", $"buyer{_id}@shop.example");
+        await Admin.PostAsync("fraud", "/v1/assess", new { paymentId, email, amount = 9_000, currency = "GBP" });
+        await shop.Services.SettleAsync();
+        await Admin.PostAsync("fraud", $"/v1/decisions/{paymentId}/bank-result", new { orderId = Number });
+        await shop.Services.SettleAsync();
+
+        // The order's own payment is allowed, so fraud has nothing new to say when the order arrives.
+        await UpdateAsync(CreateOrder().With("billing", null).With("total", 80).With("shipping_total", 70));
+        await shop.Services.SettleAsync();
+        Assert.Equal("on-hold held", ShopState);
+
+        var routes = new ConcurrentBag<object?>();
+        var fraud = shop.Services["fraud"].Services.GetRequiredService<IMeterFactory>();
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, _) =>
+        {
+            if (instrument.Meter.Scope == fraud && instrument.Name == "aspnetcore.routing.match_attempts")
+            {
+                listener.EnableMeasurementEvents(instrument);
+            }
+        };
+        listener.SetMeasurementEventCallback<long>(
+            (_, _, tags, _) => routes.Add(tags.ToArray().FirstOrDefault(tag => tag.Key == "http.route").Value));
+        listener.Start();
+        await JobCycle.RunAsync<HoldJob>(shop.Services["ingestion"]);
+        Assert.DoesNotContain(HeldOrderSearch.Path, routes);
+
+        await Admin.PostAsync("fraud", $"/v1/decisions/{paymentId}/bank-result", new { succeeded = false });
+        await shop.Services.SettleAsync();
+        Assert.Equal("processing cleared", ShopState);
+        Assert.Contains(HeldOrderSearch.Path, routes);
     }
 
     [Fact]

@@ -24,7 +24,12 @@ internal sealed class HoldJob(
 {
     private const int OrdersPerSearch = 2_000;
 
-    public override IReadOnlyList<string> Tables => ["connectors", "order_holds"];
+    // A new process has asked nothing yet, so it catches up after an upgrade or a restore.
+    private string? _askedFor;
+    private List<ScreenedOrder> _awaited = [];
+
+    public override IReadOnlyList<string> Tables =>
+        ["connectors", "connector_deliveries", "hold_signals", "order_holds"];
 
     protected override TimeSpan IdleInterval => TimeSpan.FromMinutes(1);
 
@@ -44,11 +49,27 @@ internal sealed class HoldJob(
             return;
         }
 
-        // The answers of fraud change without a change here.
-        RunAgain();
-        foreach (var ids in unreleased.Chunk(OrdersPerSearch).DefaultIfEmpty([]))
+        // The signals are counted before the question, so that one that arrives meanwhile causes another.
+        var revisions = string.Join(' ', active.Select(one => (one.Id, one.Revision)));
+        var cause = $"{await holds.CountSignalsAsync(cancellation)} {revisions}";
+        if (cause != _askedFor)
         {
-            await holds.RecordAsync(await findHeldOrders(new(ids), cancellation), holding, cancellation);
+            List<ScreenedOrder> orders = [];
+            foreach (var ids in unreleased.Chunk(OrdersPerSearch).DefaultIfEmpty([]))
+            {
+                var answer = await findHeldOrders(new(ids), cancellation);
+                await holds.RecordAsync(answer, holding, cancellation);
+                orders.AddRange(answer);
+            }
+
+            (_askedFor, _awaited) = (cause, orders);
+        }
+
+        // Fraud can flag a payment before the shop sends its order, and says nothing more when that arrives.
+        _awaited = [.. _awaited.Where(one => one.IsHeld).ExceptBy(unreleased, one => one.OrderId)];
+        if (_awaited is not [])
+        {
+            await holds.RecordAsync(_awaited, holding, cancellation);
         }
 
         foreach (var connector in active)

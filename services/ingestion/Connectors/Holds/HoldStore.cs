@@ -24,6 +24,13 @@ internal sealed class HoldStore(NpgsqlDataSource database, TimeProvider clock)
             new { connectorId, orderIds },
             cancellation);
 
+    public Task AddSignalAsync(CancellationToken cancellation) =>
+        database.ExecuteAsync("update hold_signals set received = received + 1", null, cancellation);
+
+    /// <summary>Returns how often fraud has said that its answer may have changed.</summary>
+    public Task<long> CountSignalsAsync(CancellationToken cancellation) =>
+        database.ExecuteScalarAsync<long>("select received from hold_signals", null, cancellation);
+
     /// <summary>Returns the orders that a verdict can still change.</summary>
     public Task<List<string>> ListUnreleasedAsync(CancellationToken cancellation) => database.QueryAsync<string>(
         "select distinct order_id from order_holds where is_wanted or next_at is not null", null, cancellation);
