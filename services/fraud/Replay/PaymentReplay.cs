@@ -72,9 +72,6 @@ internal sealed class PaymentReplay(ReplayConfig config, PaymentReplay? before =
         return vector;
     }
 
-    /// <summary>Frees the state of an entity that no later payment has.</summary>
-    public void Forget(EntityKey entity) => _states.Remove(entity);
-
     /// <summary>Assesses a payment, and evaluates it again if the bank's result arrives later.</summary>
     /// <param name="payment">The payment as it is first seen.</param>
     /// <param name="bank">The result that arrives later, or null if none does.</param>

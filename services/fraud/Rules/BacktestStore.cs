@@ -86,21 +86,6 @@ internal sealed class BacktestStore(
         }
     }
 
-    /// <summary>Reads past payments by id, to be evaluated with the given policy.</summary>
-    public async Task<Dictionary<string, PastPayment>> ReadAsync(
-        string[] ids, CostPolicy policy, CancellationToken cancellation)
-    {
-        var payments = new Dictionary<string, PastPayment>();
-        foreach (var row in await database.QueryAsync<Row>(
-            $"{Decided} where payment_id = any(@ids)", new { ids, KnownAt = DateTime.UnixEpoch }, cancellation))
-        {
-            var vector = await vectors.ReadAsync(row.PackedVector, cancellation);
-            payments[row.PaymentId] = row.ToPayment(vector, policy);
-        }
-
-        return payments;
-    }
-
     public void Dispose() => _gate.Dispose();
 
     // The rule's counters are always computed again, because they may be newer than the payments.

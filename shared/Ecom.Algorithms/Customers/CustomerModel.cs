@@ -1,5 +1,4 @@
 using Ecom.Algorithms.Classification;
-using Ecom.Algorithms.Numerics;
 
 namespace Ecom.Algorithms.Customers;
 
@@ -54,23 +53,14 @@ public sealed class CustomerModel
 
         Span<double> terms = stackalloc double[width];
         Span<double> trees = stackalloc double[width];
-        Span<double> spending = stackalloc double[width];
         var margin = (BuyingTerms.Explain(row, terms) + BuyingTrees.Explain(row, trees)) / 2;
-        var logSpend = Spending.Explain(row, spending);
-        var (usual, buys, ofBuyer) = Expect(margin, logSpend);
+        var (buys, ofBuyer) = Expect(margin, Spending.Margin(row));
         for (var at = 0; at < width; at++)
         {
             terms[at] = (terms[at] + trees[at]) / 2;
-            // The logarithm of the mean spend changes by that of the probability and by that of a buyer's spend.
-            spending[at] += (1 - usual) * terms[at];
         }
 
-        return new CustomerForecast(
-            buys,
-            buys <= 0.5 ? 0 : ofBuyer * Math.Exp(Spread * NormalDistribution.Quantile(1 - (0.5 / buys))),
-            buys * ofBuyer * MeanFactor,
-            SelectReasons(row, terms),
-            SelectReasons(row, spending));
+        return new CustomerForecast(buys, buys * ofBuyer * MeanFactor, SelectReasons(row, terms));
     }
 
     /// <summary>
@@ -79,7 +69,7 @@ public sealed class CustomerModel
     /// <param name="row">A row written by <see cref="CustomerRow.Fill"/>.</param>
     public (double Buys, double MeanSpend) Estimate(ReadOnlySpan<float> row)
     {
-        var (_, buys, ofBuyer) = Expect((BuyingTerms.Margin(row) + BuyingTrees.Margin(row)) / 2, Spending.Margin(row));
+        var (buys, ofBuyer) = Expect((BuyingTerms.Margin(row) + BuyingTrees.Margin(row)) / 2, Spending.Margin(row));
         return (buys, buys * ofBuyer * MeanFactor);
     }
 
@@ -143,11 +133,11 @@ public sealed class CustomerModel
     }
 
     // A busier season brings more buyers, and more orders of each.
-    private (double Usual, double Buys, double OfBuyer) Expect(double margin, double logSpend)
+    private (double Buys, double OfBuyer) Expect(double margin, double logSpend)
     {
         var usual = 1 / (1 + Math.Exp(-margin));
         var buys = 1 - Math.Pow(1 - usual, Season);
-        return (usual, buys, Math.Exp(logSpend) * Season * usual / buys);
+        return (buys, Math.Exp(logSpend) * Season * usual / buys);
     }
 
     /// <summary>Returns the total contribution of each subject, strongest first.</summary>
@@ -167,19 +157,12 @@ public sealed class CustomerModel
 
 /// <summary>A customer's predicted behaviour within the model's horizon.</summary>
 /// <param name="Buys">The probability that they order.</param>
-/// <param name="MedianSpend">The median spend; 0 if a purchase is less likely than not.</param>
 /// <param name="MeanSpend">The expected spend. Use it for totals over customers.</param>
 /// <param name="WhyBuys">The strongest contributions to <paramref name="Buys"/>, in descending order.</param>
-/// <param name="WhySpend">The strongest contributions to <paramref name="MeanSpend"/>, in descending order.</param>
-public sealed record CustomerForecast(
-    double Buys,
-    double MedianSpend,
-    double MeanSpend,
-    IReadOnlyList<CustomerReason> WhyBuys,
-    IReadOnlyList<CustomerReason> WhySpend);
+public sealed record CustomerForecast(double Buys, double MeanSpend, IReadOnlyList<CustomerReason> WhyBuys);
 
 /// <summary>One feature's contribution to a customer prediction.</summary>
 /// <param name="Name">The feature name, one of <see cref="CustomerRow.Names"/>.</param>
 /// <param name="Value">The customer's value of the feature.</param>
-/// <param name="Weight">The contribution to the log-odds or log spend, relative to an average customer.</param>
+/// <param name="Weight">The contribution to the log-odds, relative to an average customer.</param>
 public readonly record struct CustomerReason(string Name, double Value, double Weight);

@@ -4,36 +4,28 @@ namespace Ecom.Algorithms.Evaluation;
 /// <param name="Reward">The outcome.</param>
 /// <param name="Logged">The probability, in (0, 1], with which the logging policy took the action.</param>
 /// <param name="Target">The probability, in [0, 1], with which the evaluated policy takes it.</param>
-/// <param name="Expected">A model's reward for the decision taken; 0 without a model.</param>
-/// <param name="TargetExpected">The model's mean reward under the evaluated policy; 0 without a model.</param>
-public readonly record struct LoggedDecision(
-    double Reward, double Logged, double Target, double Expected = 0, double TargetExpected = 0);
+public readonly record struct LoggedDecision(double Reward, double Logged, double Target);
 
 /// <summary>A policy's mean reward per decision, estimated from another policy's log.</summary>
 /// <param name="Ips">Inverse propensity scoring, which is unbiased but has high variance.</param>
 /// <param name="Snips">Self-normalised IPS, which is slightly biased but has lower variance.</param>
-/// <param name="DoublyRobust">Right when either the propensities or the reward model are.</param>
 /// <param name="Logged">The mean reward of the logging policy.</param>
 /// <param name="StandardError">The standard error of <see cref="Snips"/>.</param>
 /// <param name="EffectiveSize">The effective sample size: (Σw)² / Σw².</param>
-/// <param name="Matched">The number of decisions that the evaluated policy could also take.</param>
 /// <param name="MeanWeight">The mean importance weight; 1 when the log fully covers the evaluated policy.</param>
 public readonly record struct OffPolicyEstimate(
     double Ips,
     double Snips,
-    double DoublyRobust,
     double Logged,
     double StandardError,
     double EffectiveSize,
-    int Matched,
     double MeanWeight);
 
 /// <summary>Evaluates a policy offline, on the log of another policy.</summary>
 /// <remarks>
 /// Sources: IPS: Horvitz, Thompson, "A generalization of sampling without replacement", 1952; SNIPS: Swaminathan,
 /// Joachims, "The self-normalized estimator for counterfactual learning", NIPS 2015, its standard error by the delta
-/// method; doubly robust: Dudík, Langford, Li, "Doubly robust policy evaluation and learning", ICML 2011; effective
-/// size: Kong, 1992. O(decisions), deterministic.
+/// method; effective size: Kong, 1992. O(decisions), deterministic.
 /// </remarks>
 public static class OffPolicy
 {
@@ -52,8 +44,7 @@ public static class OffPolicy
             return default;
         }
 
-        double weights = 0, squares = 0, earned = 0, logged = 0, robust = 0;
-        var matched = 0;
+        double weights = 0, squares = 0, earned = 0, logged = 0;
         foreach (var decision in decisions)
         {
             var weight = Weight(decision, largestWeight);
@@ -61,8 +52,6 @@ public static class OffPolicy
             squares += weight * weight;
             earned += weight * decision.Reward;
             logged += decision.Reward;
-            robust += decision.TargetExpected + (weight * (decision.Reward - decision.Expected));
-            matched += weight > 0 ? 1 : 0;
         }
 
         var snips = weights > 0 ? earned / weights : 0;
@@ -76,11 +65,9 @@ public static class OffPolicy
         return new OffPolicyEstimate(
             Ips: earned / decisions.Length,
             Snips: snips,
-            DoublyRobust: robust / decisions.Length,
             Logged: logged / decisions.Length,
             StandardError: weights > 0 ? Math.Sqrt(deviations) / weights : 0,
             EffectiveSize: squares > 0 ? weights * weights / squares : 0,
-            Matched: matched,
             MeanWeight: weights / decisions.Length);
     }
 

@@ -20,9 +20,6 @@ public sealed class FraudEvaluator(int[] days, int[] cards, bool[] labels)
     private const int Bins = 10;
     private const double TopShare = 0.02;
 
-    /// <summary>Whether each payment is fraud.</summary>
-    public IReadOnlyList<bool> Labels => labels;
-
     /// <summary>How well scores rank: <c>auc</c>, <c>ap</c>, <c>cp@100</c>.</summary>
     public Dictionary<string, double> Ranking(double[] scores) => new()
     {

@@ -140,11 +140,6 @@ public sealed class AlternatingLeastSquares : IRecommender
         return history.Length == 0 ? [] : _screen.Value.Best(FoldInPadded(history), count, exclude);
     }
 
-    /// <summary>The vector of a visitor, by one exact row solve.</summary>
-    /// <param name="history">The visitor's history.</param>
-    /// <returns>As many numbers as an item's vector has, zeros for an empty history.</returns>
-    public float[] FoldIn(History history) => FoldInPadded(history)[.._factors];
-
     /// <inheritdoc/>
     /// <remarks>
     /// The score is Σ w · yᵢᵀ W⁻¹ yⱼ over the history, so it decomposes exactly by item (Hu et al., section 5).

@@ -3,11 +3,11 @@ namespace Ecom.Algorithms.Recommendation;
 /// <summary>Recommends items that are bought together more often than by chance, with the counts as evidence.</summary>
 /// <remarks>
 /// <para>
-/// Sources: Linden, Smith and York, "Amazon.com recommendations", IEEE Internet Computing 2003; log-likelihood ratio
-/// after Dunning 1993. Only pairs with a lift above 1 count.
+/// Source: Linden, Smith and York, "Amazon.com recommendations", IEEE Internet Computing 2003. Only pairs with a
+/// lift above 1 count.
 /// </para>
 /// <para>
-/// Score of an item: Σ over the history of weight · measure. Cost: fit O(Σ d²) for baskets of d items; memory items ·
+/// Score of an item: Σ over the history of weight · cosine. Cost: fit O(Σ d²) for baskets of d items; memory items ·
 /// neighbours · 12 bytes; score O(history · neighbours). Deterministic.
 /// </para>
 /// <para>
@@ -18,6 +18,9 @@ public sealed class CoPurchase : IRecommender
 {
     internal const string KindName = "co-purchase";
 
+    // The stored format starts with the unit in which pairs were counted.
+    private const int BasketUnit = 0;
+
     private readonly string[] _itemIds;
     private readonly NeighbourRows _partners;
     private readonly NeighbourRows _together;
@@ -25,11 +28,9 @@ public sealed class CoPurchase : IRecommender
     private readonly int _total;
 
     // The rows of together are those of partners, with the counts as values.
-    private CoPurchase(
-        string[] itemIds, PurchaseUnit unit, NeighbourRows partners, NeighbourRows together, int[] counts, int total)
+    private CoPurchase(string[] itemIds, NeighbourRows partners, NeighbourRows together, int[] counts, int total)
     {
         _itemIds = itemIds;
-        Unit = unit;
         _partners = partners;
         _together = together;
         _counts = counts;
@@ -41,9 +42,6 @@ public sealed class CoPurchase : IRecommender
 
     /// <inheritdoc/>
     public IReadOnlyList<string> ItemIds => _itemIds;
-
-    /// <summary>The unit in which pairs are counted.</summary>
-    public PurchaseUnit Unit { get; }
 
     /// <summary>Counts pairs.</summary>
     /// <param name="units">Baskets × items, or customers × items; the weights do not matter.</param>
@@ -69,16 +67,7 @@ public sealed class CoPurchase : IRecommender
         }
 
         var (partners, together) = Partners(units, byItem, counts, options, cancellation);
-        return new CoPurchase(ids, options.Unit, partners, together, counts, units.UserCount);
-    }
-
-    /// <summary>The counts of a pair, or null when the second is not a partner of the first.</summary>
-    /// <param name="item">The source item.</param>
-    /// <param name="other">The recommended item.</param>
-    public PairEvidence? Evidence(int item, int other)
-    {
-        var together = (int)_together.Value(item, other);
-        return together == 0 ? null : new PairEvidence(together, _counts[item], _counts[other], _total);
+        return new CoPurchase(ids, partners, together, counts, units.UserCount);
     }
 
     /// <summary>The partners of an item, best first, with the counts.</summary>
@@ -126,7 +115,7 @@ public sealed class CoPurchase : IRecommender
     public void WriteBody(BinaryWriter writer)
     {
         ArgumentNullException.ThrowIfNull(writer);
-        writer.Write((int)Unit);
+        writer.Write(BasketUnit);
         writer.Write(_total);
         RecommenderFormat.WriteArray<int>(writer, _counts);
         _partners.Write(writer);
@@ -135,15 +124,14 @@ public sealed class CoPurchase : IRecommender
 
     internal static CoPurchase ReadBody(BinaryReader reader, string[] itemIds)
     {
-        var unit = (PurchaseUnit)reader.ReadInt32();
+        _ = reader.ReadInt32();
         var total = reader.ReadInt32();
         var counts = RecommenderFormat.ReadArray<int>(reader, itemIds.Length);
         var partners = NeighbourRows.Read(reader, itemIds.Length);
-        return new CoPurchase(
-            itemIds, unit, partners, NeighbourRows.Read(reader, itemIds.Length), counts, total);
+        return new CoPurchase(itemIds, partners, NeighbourRows.Read(reader, itemIds.Length), counts, total);
     }
 
-    /// <summary>The partners of each item with their measure, and the same rows with the counts as values.</summary>
+    /// <summary>The partners of each item with their cosine, and the same rows with the counts as values.</summary>
     /// <param name="units">Baskets × items, or customers × items.</param>
     /// <param name="byItem">The same, transposed.</param>
     /// <param name="counts">In how many units each item is.</param>
@@ -193,57 +181,19 @@ public sealed class CoPurchase : IRecommender
         return others;
     }
 
-    private static float Value(PairEvidence pair, CoPurchaseOptions options)
-    {
-        if (pair.Together < options.MinTogether || pair.Lift <= 1)
-        {
-            return 0;
-        }
-
-        return (float)(options.Measure switch
-        {
-            CoPurchaseMeasure.Confidence => pair.Confidence,
-            CoPurchaseMeasure.Cosine => pair.Together / Math.Sqrt((double)pair.WithItem * pair.WithOther),
-            _ => pair.LogLikelihoodRatio,
-        });
-    }
+    // The cosine discounts the share of common baskets by the square root of the other item's popularity.
+    private static float Value(PairEvidence pair, CoPurchaseOptions options) =>
+        pair.Together < options.MinTogether || pair.Lift <= 1
+            ? 0
+            : (float)(pair.Together / Math.Sqrt((double)pair.WithItem * pair.WithOther));
 }
 
 /// <summary>Settings of <see cref="CoPurchase"/>.</summary>
 public sealed record CoPurchaseOptions
 {
-    /// <summary>The unit that each row represents. Default: baskets.</summary>
-    public PurchaseUnit Unit { get; init; } = PurchaseUnit.Basket;
-
-    /// <summary>How partners are ranked. Default cosine.</summary>
-    public CoPurchaseMeasure Measure { get; init; } = CoPurchaseMeasure.Cosine;
-
     /// <summary>The minimum number of co-purchases per pair, at least 1. Default 2.</summary>
     public int MinTogether { get; init; } = 2;
 
     /// <summary>Partners kept for each item, at least 1. Default 100.</summary>
     public int Neighbours { get; init; } = 100;
-}
-
-/// <summary>The measure that ranks an item's partners.</summary>
-public enum CoPurchaseMeasure
-{
-    /// <summary>The share of the item's baskets that contain the other item, which favours best sellers.</summary>
-    Confidence,
-
-    /// <summary>The cosine, which discounts confidence by the square root of the other item's popularity.</summary>
-    Cosine,
-
-    /// <summary>The log-likelihood ratio, which measures the significance of the association.</summary>
-    LogLikelihood,
-}
-
-/// <summary>The scope within which items count as bought together.</summary>
-public enum PurchaseUnit
-{
-    /// <summary>Strict: in the same basket.</summary>
-    Basket,
-
-    /// <summary>Relaxed: by the same customer, at whatever time.</summary>
-    Customer,
 }

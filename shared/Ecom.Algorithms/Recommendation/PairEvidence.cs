@@ -2,7 +2,7 @@ namespace Ecom.Algorithms.Recommendation;
 
 /// <summary>An item that is bought together with another.</summary>
 /// <param name="Item">Index of the item.</param>
-/// <param name="Score">By the chosen measure, above 0.</param>
+/// <param name="Score">The cosine, above 0.</param>
 /// <param name="Evidence">The counts; the first item is the other.</param>
 public readonly record struct CoPurchasePartner(int Item, float Score, PairEvidence Evidence);
 
@@ -13,9 +13,6 @@ public readonly record struct CoPurchasePartner(int Item, float Score, PairEvide
 /// <param name="Total">All baskets.</param>
 public readonly record struct PairEvidence(int Together, int WithItem, int WithOther, int Total)
 {
-    /// <summary>Share of the baskets with the first item that hold the second, in [0, 1].</summary>
-    public double Confidence => WithItem == 0 ? 0 : (double)Together / WithItem;
-
     /// <summary>How many times more often together than by chance; 1 is chance, 0 is never.</summary>
     public double Lift => Together == 0 ? 0 : (double)Together * Total / ((double)WithItem * WithOther);
 

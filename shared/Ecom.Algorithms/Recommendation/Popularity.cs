@@ -1,14 +1,7 @@
 namespace Ecom.Algorithms.Recommendation;
 
-/// <summary>The non-personalised baseline, which ranks items by total weight, optionally decayed with age.</summary>
-/// <remarks>
-/// <para>
-/// With a half-life, an event counts 2^(-age / half-life), which gives trending items.
-/// </para>
-/// <para>
-/// Fit O(events); deterministic. The history is ignored, so there are no explanations.
-/// </para>
-/// </remarks>
+/// <summary>The non-personalised baseline, which ranks items by total weight.</summary>
+/// <remarks>Fit O(events); deterministic. The history is ignored, so there are no explanations.</remarks>
 public sealed class Popularity : IRecommender
 {
     internal const string KindName = "popularity";
@@ -43,34 +36,6 @@ public sealed class Popularity : IRecommender
         }
 
         return new Popularity(ids, Array.ConvertAll(sums, sum => (float)sum));
-    }
-
-    /// <summary>Fits time-decayed popularity, in which each event weighs 2^(-age / half-life).</summary>
-    /// <param name="items">Item of each event, in [0, items).</param>
-    /// <param name="ageDays">Age of each event in days, at least 0.</param>
-    /// <param name="halfLifeDays">Age at which an event counts half; greater than 0.</param>
-    /// <param name="itemIds">Id of each item.</param>
-    public static Popularity FitDecayed(
-        ReadOnlySpan<int> items,
-        ReadOnlySpan<double> ageDays,
-        double halfLifeDays,
-        IReadOnlyList<string> itemIds)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegativeOrZero(halfLifeDays);
-        ArgumentNullException.ThrowIfNull(itemIds);
-        if (items.Length != ageDays.Length)
-        {
-            throw new ArgumentException("Items and ages must have the same length.", nameof(ageDays));
-        }
-
-        var sums = new double[itemIds.Count];
-        for (var entry = 0; entry < items.Length; entry++)
-        {
-            ArgumentOutOfRangeException.ThrowIfNegative(ageDays[entry]);
-            sums[items[entry]] += Math.Pow(2, -ageDays[entry] / halfLifeDays);
-        }
-
-        return new Popularity([.. itemIds], Array.ConvertAll(sums, sum => (float)sum));
     }
 
     /// <inheritdoc/>

@@ -60,9 +60,6 @@ public sealed class RedisFeatureStore(
     private readonly string[] _prefixes = Array.ConvertAll(_kinds, kind => string.Create(
         CultureInfo.InvariantCulture, $"{prefix}:g{generation}:{{{kind.ToString().ToLowerInvariant()}:"));
 
-    /// <summary>The definitions.</summary>
-    public FeatureSet Set => set;
-
     /// <summary>The generation of state that this store reads and writes.</summary>
     public int Generation => generation;
 

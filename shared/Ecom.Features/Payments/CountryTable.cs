@@ -15,9 +15,6 @@ public sealed class CountryTable
 
     private CountryTable(Dictionary<string, (double, double)> positions) => _positions = positions;
 
-    /// <summary>The number of countries in the table.</summary>
-    public int Count => _positions.Count;
-
     /// <summary>Reads a table: lines of <c>code,latitude,longitude</c>, for example <c>GB,54.0,-2.5</c>.</summary>
     /// <param name="lines">The lines. Empty lines and lines that start with # are skipped.</param>
     /// <exception cref="FormatException">A line is invalid. The message says which and why.</exception>

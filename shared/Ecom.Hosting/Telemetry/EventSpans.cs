@@ -45,15 +45,6 @@ public sealed class EventSpans : IDisposable
         return spans;
     }
 
-    /// <summary>Sets an attribute on every span, for example a model version.</summary>
-    public void SetTag(string key, object? value)
-    {
-        foreach (var span in _spans)
-        {
-            span.SetTag(key, value);
-        }
-    }
-
     /// <summary>Ends the spans.</summary>
     public void Dispose()
     {

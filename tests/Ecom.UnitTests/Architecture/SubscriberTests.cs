@@ -16,21 +16,26 @@ public sealed class SubscriberTests
     [Fact]
     public void Ingestion_publishes_when_every_consumer_of_shop_events_has_its_queue() => Assert.Equal(
         GetQueues(message => _shopEvents.Contains(message.Namespace) || message.Name == "HistoryImported"),
-        Subscribers.GetQueues("ingestion").Order(StringComparer.Ordinal));
+        GetAwaited("ingestion"));
 
     [Fact]
     public void Training_publishes_when_every_consumer_of_promotions_has_its_queue() => Assert.Equal(
         GetQueues(message => message.Name == "ModelPromoted"),
-        Subscribers.GetQueues("training").Order(StringComparer.Ordinal));
+        GetAwaited("training"));
 
     [Fact]
     public void Profiling_publishes_when_every_consumer_of_profiles_has_its_queue() => Assert.Equal(
         GetQueues(message => message.Namespace == "Ecom.Contracts.Profiles"),
-        Subscribers.GetQueues("profiling").Order(StringComparer.Ordinal));
+        GetAwaited("profiling"));
 
     [Fact]
     public void Fraud_publishes_when_every_consumer_of_outcomes_has_its_queue() => Assert.Equal(
-        GetQueues(message => message.Namespace == "Ecom.Contracts.Fraud"), Subscribers.GetQueues("fraud"));
+        GetQueues(message => message.Namespace == "Ecom.Contracts.Fraud"), GetAwaited("fraud"));
+
+    private static IEnumerable<string> GetAwaited(string publisher) =>
+        ServiceDefinition.All.Single(service => service.Name == publisher).ReadSettings()
+            .Where(setting => setting.Key.StartsWith("Messaging__Subscribers__", StringComparison.Ordinal))
+            .Select(setting => setting.Value).Order(StringComparer.Ordinal);
 
     private static IEnumerable<string> GetQueues(Func<Type, bool> isWanted) => ServiceDefinition.All
         .SelectMany(service => MessagingExtensions.FindConsumers(System.Reflection.Assembly.Load(service.Assembly))

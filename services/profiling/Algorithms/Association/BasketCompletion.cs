@@ -29,16 +29,12 @@ public sealed class BasketCompletion
     public BasketCompletion(IReadOnlyList<AssociationRule> rules)
     {
         ArgumentNullException.ThrowIfNull(rules);
-        RuleCount = rules.Count;
         var uses = rules.SelectMany(rule => rule.Antecedent).CountBy(item => item).ToDictionary();
         _byItem = rules.GroupBy(rule => rule.Antecedent.MinBy(item => uses[item])).ToDictionary(
             filed => filed.Key,
             filed => filed.Select(rule => new IndexedRule(
                 rule.Consequent, Math.Pow(ComputeStrength(rule), 6), rule.Antecedent.Length == 1, rule)).ToArray());
     }
-
-    /// <summary>Rules in the index.</summary>
-    public int RuleCount { get; }
 
     /// <summary>Returns a rule's strength, which is comparable among rules mined from the same baskets.</summary>
     public static double ComputeStrength(AssociationRule rule)

@@ -22,11 +22,8 @@ public sealed class CustomerModelTests
 
         Assert.InRange(often.Buys, 0.6, 0.95);
         Assert.InRange(seldom.Buys, 0.01, 0.25);
-        Assert.InRange(often.MedianSpend, 70, 200);
-        Assert.Equal(0, seldom.MedianSpend);
         Assert.All(often.WhyBuys, reason => Assert.True(reason.Weight > 0, reason.ToString()));
         Assert.Equal(3, often.WhyBuys.DistinctBy(reason => reason.Name).Count());
-        Assert.Equal(often.WhySpend.OrderByDescending(reason => Math.Abs(reason.Weight)), often.WhySpend);
     }
 
     [Fact]
@@ -58,8 +55,7 @@ public sealed class CustomerModelTests
         var before = _model.Score(_shop[4], [], Now)!;
         var after = CustomerModel.FromBytes(bytes).Score(_shop[4], [], Now)!;
 
-        Assert.Equal(
-            (before.Buys, before.MedianSpend, before.MeanSpend), (after.Buys, after.MedianSpend, after.MeanSpend));
+        Assert.Equal((before.Buys, before.MeanSpend), (after.Buys, after.MeanSpend));
         Assert.Throws<InvalidDataException>(() => CustomerModel.FromBytes(bytes[..^9]));
         Assert.Throws<InvalidDataException>(() => CustomerModel.FromBytes([1, 2, 3]));
     }

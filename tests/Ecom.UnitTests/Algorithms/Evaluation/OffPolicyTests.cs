@@ -17,7 +17,6 @@ public sealed class OffPolicyTests
         Assert.Equal(1.0 / 3, found.Snips, 1e-12);
         Assert.Equal(1.8, found.EffectiveSize, 1e-12);
         Assert.Equal(2.0 / 3, found.Logged, 1e-12);
-        Assert.Equal(2, found.Matched);
         Assert.Equal(2, found.MeanWeight, 1e-12);
 
         // Delta method: √(2²(1 - 1/3)² + 4²(1/3)²) / 6.
@@ -28,38 +27,19 @@ public sealed class OffPolicyTests
     public void Every_estimator_finds_the_true_value_of_another_policy()
     {
         var random = new Random(3);
-        var (ips, snips, robust, covered) = (0.0, 0.0, 0.0, 0);
+        var (ips, snips, covered) = (0.0, 0.0, 0);
         const int Runs = 200;
         for (var run = 0; run < Runs; run++)
         {
-            var found = OffPolicy.Estimate(Log(random, [0.4, 0.3, 0.2, 0.1], 4_000, modelError: 0.03));
+            var found = OffPolicy.Estimate(Log(random, [0.4, 0.3, 0.2, 0.1], 4_000));
             ips += found.Ips / Runs;
             snips += found.Snips / Runs;
-            robust += found.DoublyRobust / Runs;
             covered += Math.Abs(found.Snips - 0.20) < 1.96 * found.StandardError ? 1 : 0;
         }
 
         Assert.Equal(0.20, ips, 0.005);
         Assert.Equal(0.20, snips, 0.005);
-        Assert.Equal(0.20, robust, 0.005);
         Assert.InRange(covered, 0.88 * Runs, Runs);
-    }
-
-    [Fact]
-    public void A_good_reward_model_narrows_the_doubly_robust_estimate_and_a_wrong_one_adds_no_bias()
-    {
-        var random = new Random(5);
-        double Spread(double modelError, Func<OffPolicyEstimate, double> of)
-        {
-            var values = Enumerable.Range(0, 200)
-                .Select(_ => of(OffPolicy.Estimate(Log(random, [0.7, 0.2, 0.05, 0.05], 1_000, modelError))))
-                .ToArray();
-            Assert.Equal(0.20, values.Average(), 0.02);
-            return Math.Sqrt(values.Average(value => (value - values.Average()) * (value - values.Average())));
-        }
-
-        Assert.True(Spread(0, found => found.DoublyRobust) < 0.95 * Spread(0, found => found.Ips));
-        Spread(0.5, found => found.DoublyRobust);
     }
 
     [Fact]
@@ -68,7 +48,6 @@ public sealed class OffPolicyTests
         var found = OffPolicy.Estimate([new(1, 1, 0), new(0, 1, 0)]);
 
         Assert.Equal(0, found.EffectiveSize);
-        Assert.Equal(0, found.Matched);
         Assert.Equal(0, found.Snips);
     }
 
@@ -89,7 +68,7 @@ public sealed class OffPolicyTests
     public void Invalid_probabilities_are_rejected(double logged, double target) =>
         Assert.Throws<ArgumentException>(() => OffPolicy.Estimate([new(0, logged, target)]));
 
-    private static LoggedDecision[] Log(Random random, double[] logging, int count, double modelError)
+    private static LoggedDecision[] Log(Random random, double[] logging, int count)
     {
         var log = new LoggedDecision[count];
         for (var index = 0; index < count; index++)
@@ -102,12 +81,7 @@ public sealed class OffPolicyTests
             }
 
             var reward = random.NextDouble() < _rates[action] ? 1.0 : 0.0;
-            log[index] = new LoggedDecision(
-                reward,
-                logging[action],
-                action == 3 ? 1 : 0,
-                _rates[action] + modelError,
-                _rates[3] + modelError);
+            log[index] = new LoggedDecision(reward, logging[action], action == 3 ? 1 : 0);
         }
 
         return log;

@@ -62,11 +62,11 @@ public sealed class InteractionsTests
     [Fact]
     public void Ids_keep_their_index_and_unknown_ones_have_none()
     {
-        var index = IdIndex.Create(["85123A", "b"]);
+        var index = new IdIndex();
 
-        Assert.Equal(2, index.Add("c"));
+        Assert.Equal([0, 1], [index.Add("85123A"), index.Add("b")]);
         Assert.Equal(0, index.Add("85123A"));
         Assert.Equal(-1, index.Find("85123a"));
-        Assert.Equal([2, 1], index.FindAll(["c", "?", "b"]));
+        Assert.Equal(1, index.Find("b"));
     }
 }

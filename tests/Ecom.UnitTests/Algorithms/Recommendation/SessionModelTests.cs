@@ -91,7 +91,8 @@ public sealed class SessionModelTests
         }
 
         // The item before and the item after are taken together equally often.
-        Assert.Equal(counts.Evidence(5, 4)!.Value.Together, counts.Evidence(5, 6)!.Value.Together);
+        var partners = counts.GetPartners(5).ToDictionary(partner => partner.Item, partner => partner.Evidence);
+        Assert.Equal(partners[4].Together, partners[6].Together);
     }
 
     [Fact]
@@ -102,15 +103,11 @@ public sealed class SessionModelTests
             SampleShops.Ids(4),
             new CoPurchaseOptions());
 
-        var pair = model.Evidence(0, 1)!.Value;
-
-        Assert.Equal(new PairEvidence(3, 4, 3, 6), pair);
-        Assert.Equal(new CoPurchasePartner(1, model.GetPartners(0)[0].Score, pair), model.GetPartners(0)[0]);
-        Assert.Equal(0.75, pair.Confidence);
-        Assert.Equal(1.5, pair.Lift);
-        Assert.Null(model.Evidence(0, 3));
         // 0 and 2 are together twice of 6 with 4 and 3: exactly chance, so no partners.
-        Assert.Null(model.Evidence(0, 2));
+        var (item, _, pair) = Assert.Single(model.GetPartners(0));
+
+        Assert.Equal((1, new PairEvidence(3, 4, 3, 6)), (item, pair));
+        Assert.Equal(1.5, pair.Lift);
     }
 
     [Fact]
