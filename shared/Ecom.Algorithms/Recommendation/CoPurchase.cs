@@ -89,24 +89,11 @@ public sealed class CoPurchase : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Score(History history, Span<float> scores)
-    {
-        history.Validate(_itemIds.Length);
-        scores.Clear();
-        for (var at = 0; at < history.Length; at++)
-        {
-            _partners.AddTo(scores, history.Items[at], history.Weights[at]);
-        }
-    }
+    public void Score(History history, Span<float> scores) => _partners.Score(history, scores);
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
-    {
-        for (var at = 0; at < history.Length; at++)
-        {
-            contributions[at] = history.Weights[at] * _partners.Value(history.Items[at], item);
-        }
-    }
+    public void Contributions(History history, int item, Span<float> contributions) =>
+        _partners.Contributions(history, item, contributions);
 
     /// <inheritdoc/>
     public void Similar(int item, Span<float> scores) => Score(new[] { item }, scores);

@@ -39,7 +39,7 @@ public sealed class HistorySet
     public static HistorySet InOrder(int users, IReadOnlyList<(int User, int Item, float Weight)> events)
     {
         ArgumentNullException.ThrowIfNull(events);
-        var newest = new Dictionary<(int, int), (int At, float Weight)>(events.Count);
+        var newest = new Dictionary<(int User, int Item), (int At, float Weight)>(events.Count);
         for (var at = 0; at < events.Count; at++)
         {
             var (user, item, weight) = events[at];
@@ -47,17 +47,7 @@ public sealed class HistorySet
             newest[(user, item)] = (at, before + weight);
         }
 
-        var starts = new int[users + 1];
-        foreach (var (user, _) in newest.Keys)
-        {
-            starts[user + 1]++;
-        }
-
-        for (var user = 0; user < users; user++)
-        {
-            starts[user + 1] += starts[user];
-        }
-
+        var starts = SparseRows.FindStarts(users, [.. newest.Keys.Select(pair => pair.User)]);
         var next = starts.AsSpan(0, users).ToArray();
         var (items, weights) = (new int[newest.Count], new float[newest.Count]);
         for (var at = 0; at < events.Count; at++)

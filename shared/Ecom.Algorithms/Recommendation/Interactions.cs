@@ -48,28 +48,15 @@ public sealed class Interactions
         ReadOnlySpan<int> items,
         ReadOnlySpan<float> weights = default)
     {
-        Validate(userCount, itemCount, users, items, weights);
-        var starts = new int[userCount + 1];
-        foreach (var user in users)
+        for (var entry = 0; entry < weights.Length; entry++)
         {
-            starts[user + 1]++;
+            if (!(float.IsFinite(weights[entry]) && weights[entry] >= 0))
+            {
+                throw new ArgumentException($"The weight of entry {entry} is negative or not finite.", nameof(weights));
+            }
         }
 
-        for (var user = 0; user < userCount; user++)
-        {
-            starts[user + 1] += starts[user];
-        }
-
-        var next = starts.AsSpan(0, userCount).ToArray();
-        var columns = new int[items.Length];
-        var values = new float[items.Length];
-        for (var entry = 0; entry < items.Length; entry++)
-        {
-            var at = next[users[entry]]++;
-            columns[at] = items[entry];
-            values[at] = weights.IsEmpty ? 1 : weights[entry];
-        }
-
+        var (starts, columns, values) = SparseRows.Group(userCount, itemCount, users, items, weights);
         return Compact(itemCount, starts, columns, values);
     }
 
@@ -82,17 +69,7 @@ public sealed class Interactions
     /// <summary>Returns the items × users transpose. O(entries).</summary>
     public Interactions Transpose()
     {
-        var starts = new int[ItemCount + 1];
-        foreach (var item in Items)
-        {
-            starts[item + 1]++;
-        }
-
-        for (var item = 0; item < ItemCount; item++)
-        {
-            starts[item + 1] += starts[item];
-        }
-
+        var starts = SparseRows.FindStarts(ItemCount, Items);
         var next = starts.AsSpan(0, ItemCount).ToArray();
         var users = new int[Count];
         var weights = new float[Count];
@@ -172,33 +149,5 @@ public sealed class Interactions
 
         starts[^1] = kept;
         return new Interactions(itemCount, starts, columns[..kept], values[..kept]);
-    }
-
-    private static void Validate(
-        int userCount,
-        int itemCount,
-        ReadOnlySpan<int> users,
-        ReadOnlySpan<int> items,
-        ReadOnlySpan<float> weights)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(userCount);
-        ArgumentOutOfRangeException.ThrowIfNegative(itemCount);
-        if (users.Length != items.Length || (!weights.IsEmpty && weights.Length != items.Length))
-        {
-            throw new ArgumentException("Users, items and weights must have the same length.", nameof(items));
-        }
-
-        for (var entry = 0; entry < items.Length; entry++)
-        {
-            if ((uint)users[entry] >= (uint)userCount || (uint)items[entry] >= (uint)itemCount)
-            {
-                throw new ArgumentException($"Entry {entry} lies outside the matrix.", nameof(items));
-            }
-
-            if (!weights.IsEmpty && !(float.IsFinite(weights[entry]) && weights[entry] >= 0))
-            {
-                throw new ArgumentException($"The weight of entry {entry} is negative or not finite.", nameof(weights));
-            }
-        }
     }
 }

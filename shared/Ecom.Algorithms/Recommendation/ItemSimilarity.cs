@@ -9,17 +9,13 @@ namespace Ecom.Algorithms.Recommendation;
 public sealed class ItemSimilarity : IRecommender
 {
     private readonly string[] _itemIds;
-    private readonly int[] _starts;
-    private readonly int[] _neighbours;
-    private readonly float[] _similarities;
+    private readonly NeighbourRows _rows;
 
-    private ItemSimilarity(string kind, string[] itemIds, int[] starts, int[] neighbours, float[] similarities)
+    private ItemSimilarity(string kind, string[] itemIds, NeighbourRows rows)
     {
         Kind = kind;
         _itemIds = itemIds;
-        _starts = starts;
-        _neighbours = neighbours;
-        _similarities = similarities;
+        _rows = rows;
     }
 
     /// <summary>The method that made the weights.</summary>
@@ -29,50 +25,20 @@ public sealed class ItemSimilarity : IRecommender
     public IReadOnlyList<string> ItemIds => _itemIds;
 
     /// <inheritdoc/>
-    public void Score(History history, Span<float> scores)
-    {
-        history.Validate(_itemIds.Length);
-        scores.Clear();
-        for (var at = 0; at < history.Length; at++)
-        {
-            var weight = history.Weights[at];
-            var (from, to) = (_starts[history.Items[at]], _starts[history.Items[at] + 1]);
-            for (var entry = from; entry < to; entry++)
-            {
-                scores[_neighbours[entry]] += weight * _similarities[entry];
-            }
-        }
-    }
+    public void Score(History history, Span<float> scores) => _rows.Score(history, scores);
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
-    {
-        for (var at = 0; at < history.Length; at++)
-        {
-            var from = _starts[history.Items[at]];
-            var place = _neighbours.AsSpan(from, _starts[history.Items[at] + 1] - from).IndexOf(item);
-            contributions[at] = place < 0 ? 0 : history.Weights[at] * _similarities[from + place];
-        }
-    }
+    public void Contributions(History history, int item, Span<float> contributions) =>
+        _rows.Contributions(history, item, contributions);
 
     /// <inheritdoc/>
     public void Similar(int item, Span<float> scores) => Score(new[] { item }, scores);
 
     /// <inheritdoc/>
-    public void WriteBody(BinaryWriter writer)
-    {
-        RecommenderFormat.WriteArray<int>(writer, _starts);
-        RecommenderFormat.WriteArray<int>(writer, _neighbours);
-        RecommenderFormat.WriteArray<float>(writer, _similarities);
-    }
+    public void WriteBody(BinaryWriter writer) => _rows.Write(writer);
 
-    internal static ItemSimilarity ReadBody(string kind, BinaryReader reader, string[] itemIds)
-    {
-        var starts = RecommenderFormat.ReadArray<int>(reader, itemIds.Length + 1L);
-        var neighbours = RecommenderFormat.ReadArray<int>(reader, starts[^1]);
-        var similarities = RecommenderFormat.ReadArray<float>(reader, starts[^1]);
-        return new ItemSimilarity(kind, itemIds, starts, neighbours, similarities);
-    }
+    internal static ItemSimilarity ReadBody(string kind, BinaryReader reader, string[] itemIds) =>
+        new(kind, itemIds, NeighbourRows.Read(reader, itemIds.Length));
 
     /// <summary>Computes every item's neighbours from the users that they share.</summary>
     /// <param name="kind">Name of the method.</param>
@@ -105,29 +71,7 @@ public sealed class ItemSimilarity : IRecommender
             rows[item] = sums.Take(item, scale, neighbours);
             return sums;
         }, _ => { });
-        return Pack(kind, itemIds, rows);
-    }
-
-    private static ItemSimilarity Pack(string kind, string[] ids, ScoredItem[][] rows)
-    {
-        var starts = new int[rows.Length + 1];
-        for (var item = 0; item < rows.Length; item++)
-        {
-            starts[item + 1] = checked(starts[item] + rows[item].Length);
-        }
-
-        var neighbours = new int[starts[^1]];
-        var similarities = new float[starts[^1]];
-        for (var item = 0; item < rows.Length; item++)
-        {
-            for (var place = 0; place < rows[item].Length; place++)
-            {
-                neighbours[starts[item] + place] = rows[item][place].Item;
-                similarities[starts[item] + place] = rows[item][place].Score;
-            }
-        }
-
-        return new ItemSimilarity(kind, ids, starts, neighbours, similarities);
+        return new ItemSimilarity(kind, itemIds, NeighbourRows.Create(rows));
     }
 }
 

@@ -55,6 +55,26 @@ internal sealed class NeighbourRows
         return place < 0 ? 0 : GetValues(row)[place];
     }
 
+    /// <summary>Scores every item by the sum of weight · value over the rows of a history.</summary>
+    public void Score(History history, Span<float> scores)
+    {
+        history.Validate(_starts.Length - 1);
+        scores.Clear();
+        for (var at = 0; at < history.Length; at++)
+        {
+            AddTo(scores, history.Items[at], history.Weights[at]);
+        }
+    }
+
+    /// <summary>Splits the score of an item among the items of the history.</summary>
+    public void Contributions(History history, int item, Span<float> contributions)
+    {
+        for (var at = 0; at < history.Length; at++)
+        {
+            contributions[at] = history.Weights[at] * Value(history.Items[at], item);
+        }
+    }
+
     /// <summary>Adds weight · value of every entry of a row.</summary>
     public void AddTo(Span<float> scores, int row, float weight)
     {

@@ -48,55 +48,16 @@ public sealed class Ratings
         ReadOnlySpan<int> items,
         ReadOnlySpan<float> values)
     {
-        Validate(userCount, itemCount, users, items, values);
-        var starts = new int[userCount + 1];
-        foreach (var user in users)
+        ArgumentOutOfRangeException.ThrowIfNotEqual(values.Length, items.Length);
+        for (var entry = 0; entry < values.Length; entry++)
         {
-            starts[user + 1]++;
-        }
-
-        for (var user = 0; user < userCount; user++)
-        {
-            starts[user + 1] += starts[user];
-        }
-
-        var next = starts.AsSpan(0, userCount).ToArray();
-        var (columns, grouped) = (new int[items.Length], new float[items.Length]);
-        for (var entry = 0; entry < items.Length; entry++)
-        {
-            var at = next[users[entry]]++;
-            columns[at] = items[entry];
-            grouped[at] = values[entry];
-        }
-
-        return new Ratings(itemCount, starts, columns, grouped);
-    }
-
-    private static void Validate(
-        int userCount,
-        int itemCount,
-        ReadOnlySpan<int> users,
-        ReadOnlySpan<int> items,
-        ReadOnlySpan<float> values)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(userCount);
-        ArgumentOutOfRangeException.ThrowIfNegative(itemCount);
-        if (users.Length != items.Length || values.Length != items.Length)
-        {
-            throw new ArgumentException("Users, items and values must have the same length.", nameof(items));
-        }
-
-        for (var entry = 0; entry < items.Length; entry++)
-        {
-            if ((uint)users[entry] >= (uint)userCount || (uint)items[entry] >= (uint)itemCount)
-            {
-                throw new ArgumentException($"Rating {entry} lies outside the matrix.", nameof(items));
-            }
-
             if (!float.IsFinite(values[entry]))
             {
                 throw new ArgumentException($"The value of rating {entry} is {values[entry]}.", nameof(values));
             }
         }
+
+        var (starts, columns, grouped) = SparseRows.Group(userCount, itemCount, users, items, values);
+        return new Ratings(itemCount, starts, columns, grouped);
     }
 }
