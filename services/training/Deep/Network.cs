@@ -36,14 +36,8 @@ internal abstract class Network : IDisposable
     }
 }
 
-/// <summary>How long a network is trained.</summary>
-/// <param name="Epochs">The maximum number of epochs, at least 1.</param>
-/// <param name="Patience">
-/// The number of epochs without validation improvement before training stops, at least 1.
-/// </param>
-/// <param name="ValidationShare">The fraction of each history to hold out; 0 trains for all epochs.</param>
-/// <param name="Seed">The random seed.</param>
-internal sealed record TrainingSchedule(int Epochs, int Patience, double ValidationShare, int Seed)
+/// <summary>Decides how long a network is trained.</summary>
+internal static class TrainingSchedule
 {
     // libtorch's random generator is process-wide, so concurrent fits would interfere.
     private static readonly Lock _gate = new();
@@ -51,25 +45,28 @@ internal sealed record TrainingSchedule(int Epochs, int Patience, double Validat
     /// <summary>
     /// Finds the best number of epochs by early stopping, then retrains on all data for that many epochs.
     /// </summary>
-    /// <param name="create">Creates an untrained network for a matrix.</param>
+    /// <param name="options">The network and its settings.</param>
     /// <param name="interactions">Users × items.</param>
     /// <param name="itemIds">Id of each item.</param>
     /// <param name="progress">Called with the completed fraction and the stage.</param>
     /// <param name="cancellation">Cancels training between steps.</param>
-    public IRecommender Fit(
-        Func<Interactions, Network> create,
+    /// <exception cref="TorchUnavailableException">libtorch cannot be loaded.</exception>
+    public static IRecommender Fit(
+        this NetworkOptions options,
         Interactions interactions,
         IReadOnlyList<string> itemIds,
-        Action<double, string>? progress,
-        CancellationToken cancellation)
+        Action<double, string>? progress = null,
+        CancellationToken cancellation = default)
     {
+        options.Validate();
+        TorchRuntime.Load(options.TorchDirectory);
         lock (_gate)
         {
-            var validates = ValidationShare > 0 && interactions.ItemCount > 1;
-            var epochs = validates ? BestEpoch(create, interactions, progress, cancellation) : Epochs;
+            var validates = options.ValidationShare > 0 && interactions.ItemCount > 1;
+            var epochs = validates ? BestEpoch(options, interactions, progress, cancellation) : options.Epochs;
             var begin = validates ? 0.5 : 0;
-            random.manual_seed(Seed);
-            using var network = create(interactions);
+            random.manual_seed(options.Seed);
+            using var network = options.CreateNetwork(interactions);
             for (var epoch = 1; epoch <= epochs; epoch++)
             {
                 progress?.Invoke(
@@ -81,22 +78,22 @@ internal sealed record TrainingSchedule(int Epochs, int Patience, double Validat
         }
     }
 
-    private int BestEpoch(
-        Func<Interactions, Network> create,
+    private static int BestEpoch(
+        NetworkOptions options,
         Interactions interactions,
         Action<double, string>? progress,
         CancellationToken cancellation)
     {
-        var held = HeldOut.Split(interactions, ValidationShare, Seed);
+        var held = HeldOut.Split(interactions, options.ValidationShare, options.Seed);
         if (held.Users.Length == 0)
         {
-            return Epochs;
+            return options.Epochs;
         }
 
-        random.manual_seed(Seed);
-        using var network = create(held.Training);
+        random.manual_seed(options.Seed);
+        using var network = options.CreateNetwork(held.Training);
         var (best, bestEpoch) = (-1.0, 1);
-        for (var epoch = 1; epoch <= Epochs && epoch - bestEpoch < Patience; epoch++)
+        for (var epoch = 1; epoch <= options.Epochs && epoch - bestEpoch < options.Patience; epoch++)
         {
             network.RunEpoch(cancellation);
             var ndcg = held.Ndcg(network, cancellation);
@@ -106,7 +103,7 @@ internal sealed record TrainingSchedule(int Epochs, int Patience, double Validat
             }
 
             progress?.Invoke(
-                0.5 * epoch / Epochs,
+                0.5 * epoch / options.Epochs,
                 FormattableString.Invariant(
                     $"epoch {epoch}: validation ndcg@{HeldOut.Cutoff} {ndcg:F4}, best {best:F4} at {bestEpoch}"));
         }

@@ -41,36 +41,33 @@ internal sealed class NetworkTrainer(string? directory = null, Action<string>? o
         ArgumentNullException.ThrowIfNull(config);
         ArgumentNullException.ThrowIfNull(data);
         var (patience, share) = config["patience"] > 0 ? ((int)config["patience"], 0.2) : (1, 0);
-        return config.Kind switch
+        NetworkOptions options = config.Kind switch
         {
-            "vae" => VariationalAutoencoder.Fit(data.Matrix, data.ItemIds, new()
+            "vae" => new VariationalAutoencoderOptions
             {
                 Hidden = (int)config["hidden"],
                 HiddenLayers = (int)config["layers"],
                 Latent = (int)config["latent"],
                 Dropout = config["dropout"],
                 Gamma = config["gamma"],
-                LearningRate = config["rate"],
-                BatchSize = (int)config["batch"],
-                Epochs = (int)config["epochs"],
-                Patience = patience,
-                ValidationShare = share,
-                Seed = seed,
-                TorchDirectory = directory,
-            }, (_, stage) => onStage?.Invoke(stage), cancellation),
-            "ncf" => NeuralCollaborativeFiltering.Fit(data.Matrix, data.ItemIds, new()
+            },
+            "ncf" => new NeuralCollaborativeFilteringOptions
             {
                 Factors = (int)config["factors"],
                 Negatives = (int)config["negatives"],
-                LearningRate = config["rate"],
-                BatchSize = (int)config["batch"],
-                Epochs = (int)config["epochs"],
-                Patience = patience,
-                ValidationShare = share,
-                Seed = seed,
-                TorchDirectory = directory,
-            }, (_, stage) => onStage?.Invoke(stage), cancellation),
+            },
             _ => throw new ArgumentException($"No network is called '{config.Kind}'.", nameof(config)),
         };
+        options = options with
+        {
+            LearningRate = config["rate"],
+            BatchSize = (int)config["batch"],
+            Epochs = (int)config["epochs"],
+            Patience = patience,
+            ValidationShare = share,
+            Seed = seed,
+            TorchDirectory = directory,
+        };
+        return options.Fit(data.Matrix, data.ItemIds, (_, stage) => onStage?.Invoke(stage), cancellation);
     }
 }

@@ -26,13 +26,11 @@ internal static class TorchRuntime
     /// The directory of its files; null tries the <c>torch</c> folder next to the program, then the checkout, into
     /// which it is downloaded if necessary.
     /// </param>
-    /// <param name="threads">The number of threads for tensor operations, at least 1.</param>
     /// <exception cref="TorchUnavailableException">
     /// libtorch cannot be loaded. The message gives the cause and the remedy.
     /// </exception>
-    public static void Load(string? directory = null, int threads = 1)
+    public static void Load(string? directory = null)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(threads, 1);
         lock (_gate)
         {
             if (!_loaded)
@@ -46,7 +44,8 @@ internal static class TorchRuntime
                 _loaded = true;
             }
 
-            torch.set_num_threads(threads);
+            // More threads would not give identical bytes for a seed.
+            torch.set_num_threads(1);
         }
     }
 

@@ -62,16 +62,12 @@ public sealed class NeuralCollaborativeFilteringTests
     public void It_is_cancelled_between_two_steps()
     {
         using var cancellation = new CancellationTokenSource();
-        Assert.Throws<OperationCanceledException>(() => NeuralCollaborativeFiltering.Fit(
-            SampleShops.TwoTastes(1),
-            SampleShops.Ids(20),
-            _small,
-            (_, _) => cancellation.Cancel(),
-            cancellation.Token));
+        Assert.Throws<OperationCanceledException>(() => _small.Fit(
+            SampleShops.TwoTastes(1), SampleShops.Ids(20), (_, _) => cancellation.Cancel(), cancellation.Token));
     }
 
     private static NeuralFactors Fit(NeuralCollaborativeFilteringOptions options) =>
-        NeuralCollaborativeFiltering.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20), options);
+        (NeuralFactors)options.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20));
 
     private static byte[] Bytes(NeuralFactors model)
     {

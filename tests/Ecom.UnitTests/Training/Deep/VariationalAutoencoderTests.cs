@@ -17,6 +17,7 @@ public sealed class VariationalAutoencoderTests
         Dropout = 0.3,
         BatchSize = 20,
         Epochs = 12,
+        Patience = 10,
         LearningRate = 0.01,
     };
 
@@ -74,8 +75,7 @@ public sealed class VariationalAutoencoderTests
     {
         var stages = new List<string>();
         var options = _small with { Epochs = 500, Patience = 2 };
-        VariationalAutoencoder.Fit(
-            SampleShops.TwoTastes(1), SampleShops.Ids(20), options, (_, stage) => stages.Add(stage));
+        options.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20), (_, stage) => stages.Add(stage));
 
         Assert.Contains(stages, stage => stage.Contains("validation ndcg@20", StringComparison.Ordinal));
         Assert.InRange(stages.Count, 3, 200);
@@ -85,12 +85,8 @@ public sealed class VariationalAutoencoderTests
     public void It_is_cancelled_between_two_steps()
     {
         using var cancellation = new CancellationTokenSource();
-        Assert.Throws<OperationCanceledException>(() => VariationalAutoencoder.Fit(
-            SampleShops.TwoTastes(1),
-            SampleShops.Ids(20),
-            _small,
-            (_, _) => cancellation.Cancel(),
-            cancellation.Token));
+        Assert.Throws<OperationCanceledException>(() => _small.Fit(
+            SampleShops.TwoTastes(1), SampleShops.Ids(20), (_, _) => cancellation.Cancel(), cancellation.Token));
     }
 
     [Fact]
@@ -110,7 +106,7 @@ public sealed class VariationalAutoencoderTests
         Assert.Throws<ArgumentOutOfRangeException>(() => Fit(_small with { Dropout = 1 }));
 
     private static AutoencoderRecommender Fit(VariationalAutoencoderOptions options) =>
-        VariationalAutoencoder.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20), options);
+        (AutoencoderRecommender)options.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20));
 
     private static byte[] Bytes(AutoencoderRecommender model)
     {
