@@ -124,7 +124,7 @@ internal static class Composition
         builder.Services.AddSingleton<ProfileStore>().AddSingleton<ProfileReader>();
         builder.Services.AddSingleton<ProfileCache>();
         builder.Services.AddSingleton<ProfileRepairStore>();
-        builder.Services.AddSingleton<SegmentStore>();
+        builder.Services.AddSingleton<SegmentStore>().AddSingleton<PromotedModelStore>();
         builder.Services.AddSingleton<InterestStore>();
         builder.Services.AddSingleton<AudienceMemberStore>();
         builder.Services.AddSingleton<AudienceScanStore>();

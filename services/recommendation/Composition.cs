@@ -113,7 +113,7 @@ internal static class Composition
         builder.Services.AddSingleton<BasketStore>();
         builder.Services.AddSingleton<OrderStore>().AddSingleton<OrderChangeStore>();
         builder.Services.AddSingleton<GenerationStore>();
-        builder.Services.AddSingleton<RatingStore>();
+        builder.Services.AddSingleton<RatingStore>().AddSingleton<PromotedModelStore>();
         builder.Services.AddSingleton<ObjectionStore>();
         builder.Services.AddSingleton<ResponseStore>();
         builder.Services.AddSingleton<ListStore>();

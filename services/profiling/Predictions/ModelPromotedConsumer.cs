@@ -8,14 +8,19 @@ namespace Ecom.Profiling.Predictions;
 /// Adopts promoted models. After a new segmentation, the profile job reassigns every customer. Idempotent: the newest
 /// message wins.
 /// </summary>
-internal sealed class ModelPromotedConsumer(SegmentStore segments, PredictionStore predictions)
+internal sealed class ModelPromotedConsumer(CurrentSegments segments, CurrentPurchases purchases)
     : IConsumer<ModelPromoted>
 {
-    public Task Consume(ConsumeContext<ModelPromoted> context) =>
-        context.Message.Model switch
+    public Task Consume(ConsumeContext<ModelPromoted> context)
+    {
+        var (model, cancellation) = (context.Message, context.CancellationToken);
+        return model.Model switch
         {
-            Composition.SegmentsModel => segments.PromoteAsync(context.Message, context.CancellationToken),
-            CurrentPurchases.Model => predictions.PromoteAsync(context.Message, context.CancellationToken),
+            Composition.SegmentsModel => segments.PromoteAsync(
+                model.Version, model.ArtefactPath, model.ArtefactSha256, model.PromotedAt, cancellation),
+            CurrentPurchases.Model => purchases.PromoteAsync(
+                model.Version, model.ArtefactPath, model.ArtefactSha256, model.PromotedAt, cancellation),
             _ => Task.CompletedTask,
         };
+    }
 }

@@ -1,48 +1,12 @@
 using Ecom.Algorithms.Customers;
-using Ecom.Contracts.Models;
-using Ecom.Profiling.Segments;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Profiling.Predictions;
 
-/// <summary>Reads the inputs of customer predictions: the <c>promoted_models</c> table and customers' orders.</summary>
+/// <summary>Reads the inputs of customer predictions, such as customers' orders.</summary>
 internal sealed class PredictionStore(NpgsqlDataSource database)
 {
-    /// <summary>Makes a promoted model the current one. An older promotion is ignored.</summary>
-    public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
-    {
-        const string Sql = """
-            insert into promoted_models (model, model_version, artefact_path, artefact_sha256, promoted_at)
-            values (@Model, @Version, @ArtefactPath, @ArtefactSha256, @PromotedAt)
-            on conflict (model) do update
-            set model_version = excluded.model_version, artefact_path = excluded.artefact_path,
-                artefact_sha256 = excluded.artefact_sha256, promoted_at = excluded.promoted_at
-            where promoted_models.promoted_at < excluded.promoted_at
-            """;
-
-        await database.ExecuteAsync(
-            Sql,
-            new
-            {
-                promoted.Model,
-                promoted.Version,
-                promoted.ArtefactPath,
-                promoted.ArtefactSha256,
-                promoted.PromotedAt,
-            },
-            cancellation);
-    }
-
-    /// <returns>Null before the first promotion.</returns>
-    public async Task<PromotedArtefact?> ReadCurrentAsync(string model, CancellationToken cancellation)
-    {
-        return await database.QuerySingleOrDefaultAsync<PromotedArtefact>(
-            "select model_version, artefact_path, artefact_sha256 from promoted_models where model = @model",
-            new { model },
-            cancellation);
-    }
-
     /// <summary>Returns the data about a customer, or null if they are unknown or may not be scored.</summary>
     public async Task<ScoringInput?> FindInputAsync(
         string customerId, ShopMargin? margin, DateTimeOffset now, CancellationToken cancellation)

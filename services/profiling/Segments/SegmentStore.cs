@@ -1,10 +1,9 @@
-using Ecom.Contracts.Models;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Profiling.Segments;
 
-/// <summary>Stores the current segmentation and reads the sizes of its segments.</summary>
+/// <summary>Reads the sizes and the customers of the segments.</summary>
 internal sealed class SegmentStore(NpgsqlDataSource database)
 {
     // Customers with orders who have no segment from this version. Objectors and known fraud never have one.
@@ -18,32 +17,6 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
             where n.customer_id = profiles.customer_id and n.purpose = 'profiling' and not n.granted)
           and not exists (select from known_fraud f where f.customer_id = profiles.customer_id)
         """;
-
-    /// <summary>Makes a promoted segmentation the current one. An older promotion is ignored.</summary>
-    /// <remarks>Customers are marked once it is loaded, because they would otherwise be refreshed without it.</remarks>
-    public async Task PromoteAsync(ModelPromoted promoted, CancellationToken cancellation)
-    {
-        const string Sql = """
-            insert into segment_models (model_version, artefact_path, artefact_sha256, promoted_at)
-            values (@Version, @ArtefactPath, @ArtefactSha256, @PromotedAt)
-            on conflict (only_row) do update
-            set model_version = excluded.model_version, artefact_path = excluded.artefact_path,
-                artefact_sha256 = excluded.artefact_sha256, promoted_at = excluded.promoted_at
-            where segment_models.promoted_at < excluded.promoted_at
-            """;
-
-        await database.ExecuteAsync(
-            Sql,
-            new { promoted.Version, promoted.ArtefactPath, promoted.ArtefactSha256, promoted.PromotedAt },
-            cancellation);
-    }
-
-    /// <returns>Null before the first promotion.</returns>
-    public async Task<PromotedArtefact?> ReadCurrentAsync(CancellationToken cancellation)
-    {
-        return await database.QuerySingleOrDefaultAsync<PromotedArtefact>(
-            "select model_version, artefact_path, artefact_sha256 from segment_models", null, cancellation);
-    }
 
     /// <summary>Returns the number of customers in each segment.</summary>
     public async Task<IReadOnlyDictionary<string, long>> CountAsync(CancellationToken cancellation)
@@ -118,14 +91,4 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
 
         return await database.QueryAsync<string>(Sql, new { segment, after, count }, cancellation);
     }
-}
-
-/// <summary>The version and artefact location of a promoted model.</summary>
-internal sealed record PromotedArtefact
-{
-    public required int ModelVersion { get; init; }
-
-    public required string ArtefactPath { get; init; }
-
-    public required string ArtefactSha256 { get; init; }
 }
