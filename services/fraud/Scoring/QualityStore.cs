@@ -24,6 +24,8 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
 
     private static readonly TimeSpan _window = TimeSpan.FromDays(7);
 
+    static QualityStore() => JsonColumn.Map<IReadOnlyDictionary<string, double>>();
+
     /// <summary>Measures the latest window whose labels have matured, unless it was measured already.</summary>
     /// <returns>The number of versions measured.</returns>
     public async Task<int> MeasureAsync(DateTimeOffset now, CancellationToken cancellation)
@@ -55,14 +57,13 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
     public async Task<IReadOnlyList<ModelOutcomes>> ListAsync(int limit, CancellationToken cancellation)
     {
         const string Sql = """
-            select version, from_at as from, to_at as to, metrics::text as metrics, sample
+            select version, from_at as from, to_at as to, metrics::text as metrics, sample as payments
             from model_outcomes
             order by to_at desc, version desc
             limit @limit
             """;
 
-        var rows = await database.QueryAsync<OutcomeRow>(Sql, new { limit }, cancellation);
-        return [.. rows.Select(row => row.ToOutcomes())];
+        return await database.QueryAsync<ModelOutcomes>(Sql, new { limit }, cancellation);
     }
 
     private static async Task<List<LabelledScoreRow>> ReadAsync(
@@ -118,27 +119,5 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
             connection,
             [new OutboxMessage(PaymentIds.Outcomes(outcomes.Version, outcomes.To), outcomes)],
             cancellation);
-    }
-
-    private sealed record OutcomeRow
-    {
-        public required int Version { get; init; }
-
-        public required DateTimeOffset From { get; init; }
-
-        public required DateTimeOffset To { get; init; }
-
-        public required string Metrics { get; init; }
-
-        public required int Sample { get; init; }
-
-        public ModelOutcomes ToOutcomes() => new()
-        {
-            Version = Version,
-            From = From,
-            To = To,
-            Metrics = JsonSerializer.Deserialize<Dictionary<string, double>>(Metrics)!,
-            Payments = Sample,
-        };
     }
 }

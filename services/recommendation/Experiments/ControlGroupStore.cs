@@ -30,9 +30,8 @@ internal sealed class ControlGroupStore(ChangeStore changes, TimeProvider clock)
             having @Share > 0
             """;
 
-        var running = await connection.QuerySingleOrDefaultAsync<ExperimentRow>(
-            ExperimentStore.RunningControlGroup, null, cancellation);
-        var (before, after) = (Describe((running?.ToExperiment()).ToControlGroup()), Describe(settings));
+        var running = await ExperimentStore.FindControlGroupAsync(connection, cancellation);
+        var (before, after) = (Describe(running.ToControlGroup()), Describe(settings));
         await connection.AuditAsync("control-group", before, after, cancellation);
         if (before.Equals(after))
         {

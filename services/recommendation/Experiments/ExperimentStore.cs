@@ -10,13 +10,20 @@ namespace Ecom.Recommendation.Experiments;
 internal sealed class ExperimentStore(NpgsqlDataSource database, ChangeStore changes, TimeProvider clock)
 {
     public const string IsControlGroup = $"body ->> 'placement' = '{ControlGroup.AllPlacements}'";
-    public const string RunningControlGroup = $"{Columns} where state = 'running' and {IsControlGroup}";
 
     private const string Columns = """
-        select number, name, version, state, body::text as body, stopped_arms, winner, started_at, stopped_at,
+        select number, name, version, state, body::text as plan, stopped_arms, winner, started_at, stopped_at,
                changed_by, changed_at
         from experiments
         """;
+
+    private const string RunningControlGroup = $"{Columns} where state = 'running' and {IsControlGroup}";
+
+    static ExperimentStore() => JsonColumn.Map<ExperimentPlan>();
+
+    public static Task<Experiment?> FindControlGroupAsync(
+        NpgsqlConnection connection, CancellationToken cancellation) =>
+        connection.QuerySingleOrDefaultAsync<Experiment>(RunningControlGroup, null, cancellation);
 
     /// <summary>All experiments except control groups, newest first.</summary>
     public Task<IReadOnlyList<Experiment>> ReadAllAsync(CancellationToken cancellation) =>
@@ -29,9 +36,8 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, ChangeStore cha
     public Task<IReadOnlyList<Experiment>> ReadControlGroupsAsync(CancellationToken cancellation) =>
         ReadAsync($"where {IsControlGroup} order by number desc", null, cancellation);
 
-    public async Task<Experiment?> FindControlGroupAsync(CancellationToken cancellation) =>
-        (await database.QuerySingleOrDefaultAsync<ExperimentRow>(RunningControlGroup, null, cancellation))
-            ?.ToExperiment();
+    public Task<Experiment?> FindControlGroupAsync(CancellationToken cancellation) =>
+        database.QuerySingleOrDefaultAsync<Experiment>(RunningControlGroup, null, cancellation);
 
     public async Task<Experiment?> FindAsync(string name, CancellationToken cancellation) =>
         (await ReadAsync($"where name = @name and not {IsControlGroup}", new { name }, cancellation)).SingleOrDefault();
@@ -131,14 +137,14 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, ChangeStore cha
         object parameters,
         CancellationToken cancellation)
     {
-        var before = await connection.QuerySingleOrDefaultAsync<ExperimentRow>(
+        var before = await connection.QuerySingleOrDefaultAsync<Experiment>(
             $"{Columns} where name = @name", new { name }, cancellation);
         if (await connection.ExecuteAsync(sql, parameters, cancellation) == 0)
         {
             return false;
         }
 
-        var row = await connection.QuerySingleAsync<ExperimentRow>(
+        var row = await connection.QuerySingleAsync<Experiment>(
             $"{Columns} where name = @name", new { name }, cancellation);
         var change = new Change
         {
@@ -146,7 +152,8 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, ChangeStore cha
             Subject = name,
             Version = row.Version,
             Action = action,
-            Body = JsonSerializer.Deserialize<JsonElement>(row.Body),
+            Body = JsonElement.Parse(await connection.QuerySingleAsync<string>(
+                "select body::text from experiments where name = @name", new { name }, cancellation)),
             ChangedBy = row.ChangedBy,
             ChangedAt = row.ChangedAt,
         };
@@ -155,7 +162,7 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, ChangeStore cha
         return true;
     }
 
-    private static object? Describe(ExperimentRow? row) => row?.ToExperiment().Plan is not { } plan ? null : new
+    private static object? Describe(Experiment? row) => row?.Plan is not { } plan ? null : new
     {
         row.State,
         row.Winner,
@@ -172,50 +179,6 @@ internal sealed class ExperimentStore(NpgsqlDataSource database, ChangeStore cha
     };
 
     private async Task<IReadOnlyList<Experiment>> ReadAsync(
-        string where, object? parameters, CancellationToken cancellation)
-    {
-        var rows = await database.QueryAsync<ExperimentRow>($"{Columns} {where}", parameters, cancellation);
-        return [.. rows.Select(row => row.ToExperiment())];
-    }
-}
-
-/// <summary>A row of table <c>experiments</c>, with its plan as JSON.</summary>
-internal sealed record ExperimentRow
-{
-    public required int Number { get; init; }
-
-    public required string Name { get; init; }
-
-    public required int Version { get; init; }
-
-    public required string State { get; init; }
-
-    public required string Body { get; init; }
-
-    public required string[] StoppedArms { get; init; }
-
-    public string? Winner { get; init; }
-
-    public DateTimeOffset? StartedAt { get; init; }
-
-    public DateTimeOffset? StoppedAt { get; init; }
-
-    public required string ChangedBy { get; init; }
-
-    public required DateTimeOffset ChangedAt { get; init; }
-
-    public Experiment ToExperiment() => new()
-    {
-        Number = Number,
-        Name = Name,
-        Version = Version,
-        State = State,
-        Plan = JsonSerializer.Deserialize<ExperimentPlan>(Body, JsonSerializerOptions.Web)!,
-        StoppedArms = StoppedArms,
-        Winner = Winner,
-        StartedAt = StartedAt,
-        StoppedAt = StoppedAt,
-        ChangedBy = ChangedBy,
-        ChangedAt = ChangedAt,
-    };
+        string where, object? parameters, CancellationToken cancellation) =>
+        await database.QueryAsync<Experiment>($"{Columns} {where}", parameters, cancellation);
 }

@@ -10,6 +10,8 @@ namespace Ecom.Recommendation.Placements;
 /// </summary>
 internal sealed class ChangeStore(NpgsqlDataSource database)
 {
+    static ChangeStore() => JsonColumn.Map<JsonElement>();
+
     /// <summary>Runs work in a transaction that holds the lock which serialises all changes.</summary>
     public async Task<T> RunAsync<T>(Func<NpgsqlConnection, Task<T>> work, CancellationToken cancellation)
     {
@@ -62,33 +64,6 @@ internal sealed class ChangeStore(NpgsqlDataSource database)
             limit @limit
             """;
 
-        var rows = await database.QueryAsync<ChangeRow>(Sql, new { kind, subject, limit }, cancellation);
-        return [.. rows.Select(row => new Change
-        {
-            Kind = row.Kind,
-            Subject = row.Subject,
-            Version = row.Version,
-            Action = row.Action,
-            Body = row.Body is null ? null : JsonSerializer.Deserialize<JsonElement>(row.Body),
-            ChangedBy = row.ChangedBy,
-            ChangedAt = row.ChangedAt,
-        })];
-    }
-
-    private sealed record ChangeRow
-    {
-        public required string Kind { get; init; }
-
-        public required string Subject { get; init; }
-
-        public required int Version { get; init; }
-
-        public required string Action { get; init; }
-
-        public string? Body { get; init; }
-
-        public required string ChangedBy { get; init; }
-
-        public required DateTimeOffset ChangedAt { get; init; }
+        return await database.QueryAsync<Change>(Sql, new { kind, subject, limit }, cancellation);
     }
 }

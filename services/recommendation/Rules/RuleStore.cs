@@ -10,17 +10,16 @@ namespace Ecom.Recommendation.Rules;
 internal sealed class RuleStore(NpgsqlDataSource database, ChangeStore changes, TimeProvider clock)
 {
     private const string Columns = """
-        select rule as number, version, state, body::text as body, changed_by, changed_at from rules
+        select rule as number, version, state, body::text as plan, changed_by, changed_at from rules
         """;
+
+    static RuleStore() => JsonColumn.Map<RulePlan>();
 
     /// <summary>Returns the active rules and those with the given numbers, in the connection's transaction.</summary>
     public static async Task<IReadOnlyList<Rule>> ReadWithActiveAsync(
-        NpgsqlConnection connection, long[] numbers, CancellationToken cancellation)
-    {
-        var rows = await connection.QueryAsync<RuleRow>(
+        NpgsqlConnection connection, long[] numbers, CancellationToken cancellation) =>
+        await connection.QueryAsync<Rule>(
             $"{Columns} where state = 'active' or rule = any(@numbers)", new { numbers }, cancellation);
-        return [.. rows.Select(ToRule)];
-    }
 
     /// <summary>Rules, newest first.</summary>
     public Task<IReadOnlyList<Rule>> ReadAllAsync(int limit, CancellationToken cancellation) =>
@@ -104,29 +103,29 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeStore changes, 
         object parameters,
         CancellationToken cancellation)
     {
-        var before = await connection.QuerySingleOrDefaultAsync<RuleRow>(
+        var before = await connection.QuerySingleOrDefaultAsync<Rule>(
             $"{Columns} where rule = @existing", new { existing }, cancellation);
         if (await connection.ExecuteScalarAsync<long?>(sql, parameters, cancellation) is not { } number)
         {
             return null;
         }
 
-        var row = await connection.QuerySingleAsync<RuleRow>(
+        var rule = await connection.QuerySingleAsync<Rule>(
             $"{Columns} where rule = @number", new { number }, cancellation);
         var change = new Change
         {
             Kind = "rule",
             Subject = number.ToString(System.Globalization.CultureInfo.InvariantCulture),
-            Version = row.Version,
+            Version = rule.Version,
             Action = action,
-            Body = JsonSerializer.Deserialize<JsonElement>(row.Body),
-            ChangedBy = row.ChangedBy,
-            ChangedAt = row.ChangedAt,
+            Body = JsonElement.Parse(await connection.QuerySingleAsync<string>(
+                "select body::text from rules where rule = @number", new { number }, cancellation)),
+            ChangedBy = rule.ChangedBy,
+            ChangedAt = rule.ChangedAt,
         };
         await ChangeStore.AddAsync(connection, change, cancellation);
-        var rule = ToRule(row);
         await connection.AuditAsync(
-            $"rule:{number}", before is null ? null : Describe(ToRule(before)), Describe(rule), cancellation);
+            $"rule:{number}", before is null ? null : Describe(before), Describe(rule), cancellation);
         return rule;
     }
 
@@ -154,34 +153,6 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeStore changes, 
     };
 
     private async Task<IReadOnlyList<Rule>> ReadAsync(
-        string where, object? parameters, CancellationToken cancellation)
-    {
-        var rows = await database.QueryAsync<RuleRow>($"{Columns} {where}", parameters, cancellation);
-        return [.. rows.Select(ToRule)];
-    }
-
-    private static Rule ToRule(RuleRow row) => new()
-    {
-        Number = row.Number,
-        Version = row.Version,
-        State = row.State,
-        Plan = JsonSerializer.Deserialize<RulePlan>(row.Body, JsonSerializerOptions.Web)!,
-        ChangedBy = row.ChangedBy,
-        ChangedAt = row.ChangedAt,
-    };
-
-    private sealed record RuleRow
-    {
-        public required long Number { get; init; }
-
-        public required int Version { get; init; }
-
-        public required string State { get; init; }
-
-        public required string Body { get; init; }
-
-        public required string ChangedBy { get; init; }
-
-        public required DateTimeOffset ChangedAt { get; init; }
-    }
+        string where, object? parameters, CancellationToken cancellation) =>
+        await database.QueryAsync<Rule>($"{Columns} {where}", parameters, cancellation);
 }

@@ -54,7 +54,6 @@ internal static class ModelEndpoints
             return UnknownModel(name);
         }
 
-        var outcomes = await registry.ListOutcomesAsync(name, MaxMeasurements, cancellation);
         return TypedResults.Ok(new ModelResponse
         {
             Name = model.Name,
@@ -63,7 +62,7 @@ internal static class ModelEndpoints
             Challenger = model.Challenger,
             StoppedRunId = model.StoppedRunId,
             Promotions = await registry.ListPromotionsAsync(name, cancellation),
-            Outcomes = [.. outcomes.Select(ModelResponses.Create)],
+            Outcomes = await registry.ListOutcomesAsync(name, MaxMeasurements, cancellation),
         });
     }
 

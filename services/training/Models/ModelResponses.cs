@@ -4,18 +4,9 @@ using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Models;
 
-/// <summary>Presents stored versions and their outcomes.</summary>
+/// <summary>Presents stored versions.</summary>
 internal static class ModelResponses
 {
-    public static OutcomesResponse Create(OutcomesRow row) => new()
-    {
-        Version = row.Version,
-        From = row.FromAt,
-        To = row.ToAt,
-        SampleSize = row.SampleSize,
-        Metrics = JsonSerializer.Deserialize<Dictionary<string, double>>(row.Metrics)!,
-    };
-
     public static VersionResponse From(VersionRow row) => new()
     {
         Model = row.Model,

@@ -16,6 +16,8 @@ internal sealed class ModelStore(NpgsqlDataSource database)
             as aliases
         """;
 
+    static ModelStore() => JsonColumn.Map<IReadOnlyDictionary<string, double>>();
+
     public async Task<IReadOnlyList<ModelRow>> ListModelsAsync(CancellationToken cancellation)
     {
         const string Sql = """
@@ -91,18 +93,18 @@ internal sealed class ModelStore(NpgsqlDataSource database)
     }
 
     /// <summary>Returns the live measurements of a model, newest first.</summary>
-    public async Task<IReadOnlyList<OutcomesRow>> ListOutcomesAsync(
+    public async Task<IReadOnlyList<OutcomesResponse>> ListOutcomesAsync(
         string model, int limit, CancellationToken cancellation)
     {
         const string Sql = """
-            select model, version, from_at, to_at, sample_size, metrics::text as metrics
+            select version, from_at as from, to_at as to, sample_size, metrics::text as metrics
             from outcomes
             where model = @model
             order by to_at desc
             limit @limit
             """;
 
-        return [.. await database.QueryAsync<OutcomesRow>(Sql, new { model, limit }, cancellation)];
+        return await database.QueryAsync<OutcomesResponse>(Sql, new { model, limit }, cancellation);
     }
 
     /// <summary>The audit trail of a model, newest first.</summary>

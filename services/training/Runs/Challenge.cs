@@ -43,7 +43,7 @@ internal static class Challenge
             SameConfig = champion is not null
                 && champion.Trainer == finished.Trainer.Name
                 && ReadOptions(finished.Trainer, champion.Options)
-                    == ReadOptions(finished.Trainer, finished.Run.Options),
+                    == ReadOptions(finished.Trainer, finished.Run.Options.GetRawText()),
             SameArtefact = champion?.ArtefactSha256 == sha256,
             MinimumGain = options.MinimumGain,
             Tolerance = TrainingOptions.QualityTolerance,
@@ -66,7 +66,7 @@ internal static class Challenge
             Model = run.Model,
             Reason = "baseline",
             RequestedBy = run.RequestedBy,
-            Options = ((FraudOptions)ReadOptions(finished.Trainer, run.Options)).ToBaseline().ToJson(),
+            Options = ((FraudOptions)ReadOptions(finished.Trainer, run.Options.GetRawText())).ToBaseline().ToJson(),
             IgnoreDataChecks = run.IgnoreDataChecks,
             TraceParent = run.TraceParent,
         };

@@ -83,7 +83,7 @@ internal static class RunEndpoints
             TraceParent = Activity.Current?.Id,
         };
         var isNew = await runs.QueueAsync(run, cancellation);
-        var response = RunResponses.From((await runs.FindAsync(run.RunId, cancellation))!);
+        RunResponse response = (await runs.FindAsync(run.RunId, cancellation))!;
         return isNew ? TypedResults.Accepted($"/v1/runs/{run.RunId}", response) : TypedResults.Ok(response);
     }
 
@@ -126,14 +126,14 @@ internal static class RunEndpoints
 
         return TypedResults.Ok(new RunPage
         {
-            Runs = [.. rows.Select(RunResponses.From)],
+            Runs = rows,
             Next = paging.LinkNext(rows, limit, row => sort is null ? row.Position : position + limit),
         });
     }
 
     private static async Task<Results<Ok<RunResponse>, ProblemHttpResult>> GetAsync(
         Guid id, RunStore runs, CancellationToken cancellation) =>
-        await runs.FindAsync(id, cancellation) is { } run ? TypedResults.Ok(RunResponses.From(run)) : Unknown(id);
+        await runs.FindAsync(id, cancellation) is { } run ? TypedResults.Ok<RunResponse>(run) : Unknown(id);
 
     private static async Task<Results<Ok<RunResponse>, ProblemHttpResult>> CancelAsync(
         Guid id, RunStore runs, CancellationToken cancellation)
@@ -144,7 +144,7 @@ internal static class RunEndpoints
         }
 
         return run.CancelRequested
-            ? TypedResults.Ok(RunResponses.From(run))
+            ? TypedResults.Ok<RunResponse>(run)
             : ApiErrors.Conflict("The run has ended", $"It is {run.State}; there is nothing to cancel.");
     }
 

@@ -127,7 +127,7 @@ internal sealed partial class RunExecution(
         {
             RunId = run.RunId,
             Trainer = run.Trainer,
-            Options = JsonSerializer.Deserialize<JsonElement>(run.Options),
+            Options = run.Options,
             Champion = champion is null
                 ? null
                 : new ChampionConfig

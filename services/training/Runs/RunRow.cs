@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Ecom.Training.Runs;
 
 /// <summary>A run that is to be queued.</summary>
@@ -62,52 +64,12 @@ internal static class RunState
     public static IReadOnlyList<string> All { get; } = [Queued, Running, Succeeded, Failed, Cancelled];
 }
 
-/// <summary>A row of <c>runs</c>.</summary>
-internal sealed record RunRow
+/// <summary>A row of <c>runs</c>, with the columns that the API does not show.</summary>
+internal sealed record RunRow : RunResponse
 {
-    public required long Position { get; init; }
+    [JsonIgnore]
+    public long Position { get; init; }
 
-    public required Guid RunId { get; init; }
-
-    public required string Trainer { get; init; }
-
-    public required string Model { get; init; }
-
-    public required string Reason { get; init; }
-
-    public required string RequestedBy { get; init; }
-
-    public required string Options { get; init; }
-
-    public required string State { get; init; }
-
-    public required double Progress { get; init; }
-
-    public required string Stage { get; init; }
-
-    public required string Log { get; init; }
-
-    public string? Error { get; init; }
-
-    public required bool CancelRequested { get; init; }
-
-    public required int Attempt { get; init; }
-
-    public string? Owner { get; init; }
-
-    public string? DataSet { get; init; }
-
-    public string? DataChecks { get; init; }
-
-    public bool IgnoreDataChecks { get; init; }
-
-    public string? Predictions { get; init; }
-
+    [JsonIgnore]
     public string? TraceParent { get; init; }
-
-    public required DateTimeOffset QueuedAt { get; init; }
-
-    public DateTimeOffset? StartedAt { get; init; }
-
-    public DateTimeOffset? EndedAt { get; init; }
 }

@@ -19,6 +19,14 @@ internal sealed class RunStore(NpgsqlDataSource database, AutomaticAuditWriter a
         ended_at, data_checks::text as data_checks, ignore_data_checks
         """;
 
+    static RunStore()
+    {
+        JsonColumn.Map<JsonElement>();
+        JsonColumn.Map<DataSet>();
+        JsonColumn.Map<IReadOnlyList<DataCheckResult>>();
+        JsonColumn.Map<IReadOnlyList<PredictedFit>>();
+    }
+
     public static SortFields<string> Sorts { get; } = new(
         ("queuedAt", "position"), ("model", "model"), ("trainer", "trainer"), ("state", "state"),
         ("duration", "ended_at - started_at"));

@@ -25,7 +25,7 @@ public sealed record StartRunRequest
 }
 
 /// <summary>A training run.</summary>
-public sealed record RunResponse
+public record RunResponse
 {
     public required Guid RunId { get; init; }
 

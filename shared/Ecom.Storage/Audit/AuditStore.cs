@@ -21,6 +21,8 @@ internal sealed class AuditStore(NpgsqlDataSource database, PersonalData persona
           and (@Scopes::text[] is null or scopes && @Scopes)
         """;
 
+    static AuditStore() => JsonColumn.Map<JsonElement>();
+
     public async Task<(IReadOnlyList<AuditRecord> Records, long Total)> ListAsync(
         AuditFilter filter, int offset, int limit, CancellationToken cancellation)
     {
@@ -36,7 +38,7 @@ internal sealed class AuditStore(NpgsqlDataSource database, PersonalData persona
             offset,
             limit,
         };
-        var rows = await database.QueryAsync<AuditRow>(
+        var records = await database.QueryAsync<AuditRecord>(
             $"""
             select id, at, actor, is_person, action, subject, before::text, after::text, reason {Matching}
             order by id desc offset @offset limit @limit
@@ -44,7 +46,7 @@ internal sealed class AuditStore(NpgsqlDataSource database, PersonalData persona
             arguments,
             cancellation);
         var total = await database.ExecuteScalarAsync<long>($"select count(*) {Matching}", arguments, cancellation);
-        return ([.. rows.Select(row => row.ToRecord())], total);
+        return (records, total);
     }
 
     public async Task<IReadOnlyList<ConfigurationChange>> ListConfigurationAsync(
@@ -62,30 +64,5 @@ internal sealed class AuditStore(NpgsqlDataSource database, PersonalData persona
             Sql, new { From = from.ToUniversalTime(), To = to.ToUniversalTime(), offset, limit }, cancellation);
         return rows.ConvertAll(row =>
             new ConfigurationChange { At = row.At, Actor = row.Actor, Subject = row.Subject, Scopes = row.Scopes });
-    }
-
-    private sealed record AuditRow(
-        long Id,
-        DateTime At,
-        string Actor,
-        bool IsPerson,
-        string Action,
-        string Subject,
-        string? Before,
-        string? After,
-        string? Reason)
-    {
-        public AuditRecord ToRecord() => new()
-        {
-            Id = Id,
-            At = At,
-            Actor = Actor,
-            IsPerson = IsPerson,
-            Action = Action,
-            Subject = Subject,
-            Before = Before is null ? null : JsonElement.Parse(Before),
-            After = After is null ? null : JsonElement.Parse(After),
-            Reason = Reason,
-        };
     }
 }
