@@ -66,53 +66,22 @@ internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider cloc
     }
 
     /// <summary>Returns the events after a position.</summary>
-    public async Task<IReadOnlyList<LoggedEvent>> ListAsync(long after, int limit, CancellationToken cancellation)
-    {
-        const string Sql = $"select {Columns} from alert_events where position > @after order by position limit @limit";
-
-        return await database.QueryAsync<LoggedEvent>(Sql, new { after, limit }, cancellation);
-    }
+    public Task<IReadOnlyList<LoggedEvent>> ListAsync(long after, int limit, CancellationToken cancellation) =>
+        ListAsync("position > @after", new { after, limit }, cancellation);
 
     /// <summary>Returns the events of a case, oldest first.</summary>
-    public async Task<IReadOnlyList<LoggedEvent>> ListForCaseAsync(
-        Guid caseId, long after, int limit, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            select {Columns} from alert_events
-            where case_id = @caseId and position > @after
-            order by position
-            limit @limit
-            """;
-
-        return await database.QueryAsync<LoggedEvent>(Sql, new { caseId, after, limit }, cancellation);
-    }
+    public Task<IReadOnlyList<LoggedEvent>> ListForCaseAsync(
+        Guid caseId, long after, int limit, CancellationToken cancellation) =>
+        ListAsync("case_id = @caseId and position > @after", new { caseId, after, limit }, cancellation);
 
     /// <summary>Returns the events of an alert, oldest first.</summary>
-    public async Task<IReadOnlyList<LoggedEvent>> ListForAlertAsync(
-        Guid alertId, long after, int limit, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            select {Columns} from alert_events
-            where alert_id = @alertId and position > @after
-            order by position
-            limit @limit
-            """;
-
-        return await database.QueryAsync<LoggedEvent>(Sql, new { alertId, after, limit }, cancellation);
-    }
+    public Task<IReadOnlyList<LoggedEvent>> ListForAlertAsync(
+        Guid alertId, long after, int limit, CancellationToken cancellation) =>
+        ListAsync("alert_id = @alertId and position > @after", new { alertId, after, limit }, cancellation);
 
     /// <summary>Returns the oldest events that have not been published to the exchange.</summary>
-    public async Task<IReadOnlyList<LoggedEvent>> ListUnpublishedAsync(int limit, CancellationToken cancellation)
-    {
-        const string Sql = $"""
-            select {Columns} from alert_events
-            where routing_key is not null and published_at is null
-            order by position
-            limit @limit
-            """;
-
-        return await database.QueryAsync<LoggedEvent>(Sql, new { limit }, cancellation);
-    }
+    public Task<IReadOnlyList<LoggedEvent>> ListUnpublishedAsync(int limit, CancellationToken cancellation) =>
+        ListAsync("routing_key is not null and published_at is null", new { limit }, cancellation);
 
     public async Task MarkPublishedAsync(IReadOnlyList<long> positions, CancellationToken cancellation)
     {
@@ -128,4 +97,11 @@ internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider cloc
         new { since = restore.BackupAt - Restore.MaxMessageAge },
         cancellation,
         timeoutSeconds: 0);
+
+    private async Task<IReadOnlyList<LoggedEvent>> ListAsync(
+        string where, object arguments, CancellationToken cancellation) =>
+        await database.QueryAsync<LoggedEvent>(
+            $"select {Columns} from alert_events where {where} order by position limit @limit",
+            arguments,
+            cancellation);
 }

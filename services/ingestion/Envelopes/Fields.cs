@@ -350,7 +350,8 @@ internal sealed class Fields(
         value.ValueKind != JsonValueKind.Null
         && (value.ValueKind != JsonValueKind.String || !value.ValueEquals(ReadOnlySpan<byte>.Empty));
 
-    private static string? ReadName(JsonProperty property)
+    /// <summary>Returns null if the name is not valid text.</summary>
+    public static string? ReadName(JsonProperty property)
     {
         try
         {

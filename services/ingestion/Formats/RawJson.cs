@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using Ecom.Ingestion.Envelopes;
 
 namespace Ecom.Ingestion.Formats;
 
@@ -79,7 +80,7 @@ internal static class RawJson
 
         foreach (var property in parent.EnumerateObject())
         {
-            if (ReadName(property) is { } name)
+            if (Fields.ReadName(property) is { } name)
             {
                 yield return (name, property.Value);
             }
@@ -93,18 +94,6 @@ internal static class RawJson
         {
             to.WritePropertyName(name);
             to.WriteRawValue(JsonMarshal.GetRawUtf8Value(value), skipInputValidation: true);
-        }
-    }
-
-    private static string? ReadName(JsonProperty property)
-    {
-        try
-        {
-            return property.Name;
-        }
-        catch (InvalidOperationException)
-        {
-            return null;
         }
     }
 }

@@ -70,7 +70,7 @@ internal static class ChampionEndpoints
         }
 
         var change = await champions.PromoteAsync(
-            name, request.Version, request.Immediate, GetName(user), request.Reason!, cancellation);
+            name, request.Version, request.Immediate, ApiErrors.GetCallerName(user), request.Reason!, cancellation);
         return change is ChampionChange.Done
             ? TypedResults.Ok(ChampionResponse.From((await registry.FindChampionAsync(name, cancellation))!))
             : Reject(change, name, request.Version);
@@ -90,13 +90,11 @@ internal static class ChampionEndpoints
         }
 
         var change = await champions.RollBackAsync(
-            name, request.ToVersion, GetName(user), request.Reason!, cancellation);
+            name, request.ToVersion, ApiErrors.GetCallerName(user), request.Reason!, cancellation);
         return change is ChampionChange.Done
             ? TypedResults.Ok(ChampionResponse.From((await registry.FindChampionAsync(name, cancellation))!))
             : Reject(change, name, request.ToVersion);
     }
-
-    private static string GetName(ClaimsPrincipal user) => user.Identity?.Name ?? "unknown";
 
     private static bool IsInvalid(string? reason) =>
         string.IsNullOrWhiteSpace(reason) || reason.Length > MaxReasonLength;
