@@ -109,7 +109,7 @@ public sealed class MessageBatcherTests
         PageReader.HistoryPage.Value = page.Task;
         _firstMayEnd.SetResult();
         var first = groups.WriteAsync(1, default);
-        await Task.WhenAny(first, Task.Delay(50));
+        await Task.Yield();
         var second = groups.WriteAsync(2, default);
 
         page.SetResult();
