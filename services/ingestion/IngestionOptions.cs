@@ -88,7 +88,7 @@ internal sealed partial class IngestionOptions
     [Range(1, 36_500)]
     public int KeepImportsDays { get; init; } = 30;
 
-    /// <summary>The pause that ends a history which is sent through the API. Its models and lists follow.</summary>
+    /// <summary>The pause that ends a history which is sent through the API. Its profiles and lists follow.</summary>
     [DurationRange("00:00:00", "01:00:00")]
     public TimeSpan ImportPause { get; init; } = TimeSpan.FromSeconds(10);
 
