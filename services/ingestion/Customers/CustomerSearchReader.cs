@@ -1,7 +1,9 @@
+using System.Data;
 using Ecom.Ingestion.Envelopes;
 using Ecom.Ingestion.RawLog;
 using Ecom.Shops;
 using Ecom.Shops.Privacy;
+using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Ingestion.Customers;
@@ -53,7 +55,8 @@ internal sealed class CustomerSearchReader(
     /// <summary>Returns the ids and keys of the customer with the given id, or null if there is none.</summary>
     public async Task<CustomerIdentity?> ReadIdentityAsync(string id, CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
+        // One snapshot, because a merge between the reads would hide the customer.
+        await using var connection = await database.OpenTransactionAsync(cancellation, IsolationLevel.RepeatableRead);
         var person = await keys.FindPersonAsync(connection, id, cancellation);
         if (!await ExistsAsync(connection, person.CustomerId, cancellation))
         {

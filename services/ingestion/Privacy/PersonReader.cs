@@ -1,3 +1,4 @@
+using System.Data;
 using Ecom.Contracts.Orders;
 using Ecom.Import.Customers;
 using Ecom.Ingestion.Customers;
@@ -47,7 +48,8 @@ internal sealed class PersonReader(
 
     private async Task<List<FoundPerson>> FindByIdAsync(PersonRequest request, CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
+        // One snapshot, because a merge between the reads would hide the customer.
+        await using var connection = await database.OpenTransactionAsync(cancellation, IsolationLevel.RepeatableRead);
         var key = new PersonKey(request.GetId()!);
         var id = await keys.ResolveAsync(connection, key.Id, cancellation);
         if (await CustomerSearchReader.ExistsAsync(connection, id, cancellation))

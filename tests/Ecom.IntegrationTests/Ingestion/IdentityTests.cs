@@ -56,6 +56,34 @@ public sealed class IdentityTests(IngestionFixture ingestion) : IClassFixture<In
         }
     }
 
+    [Theory]
+    [InlineData("identity")]
+    [InlineData("search")]
+    public async Task A_customer_is_found_while_they_are_being_merged(string request)
+    {
+        await SendAsync(Identify(_id));
+        var database = ingestion.Service.Services.GetRequiredService<NpgsqlDataSource>();
+        await using var merge = await database.OpenConnectionAsync();
+        await merge.ExecuteAsync("begin; lock table customers");
+
+        var found = request == "identity"
+            ? ingestion.GetAsync($"/v1/customers/{_id}/identity", "admin")
+            : SearchAsync();
+        await BlockedSessions.WaitAsync(merge);
+        await merge.ExecuteAsync(
+            """
+            update customers set customer_id = @id || '-account' where customer_id = @id;
+            update events set customer_id = @id || '-account' where customer_id = @id;
+            commit
+            """,
+            new { id = _id });
+
+        Assert.Equal(_id, (await found).GetProperty("customerId").GetString());
+
+        async Task<JsonElement> SearchAsync() => Assert.Single(
+            (await PostAsync("/v1/privacy/search", new { text = _id })).Body.GetProperty("people").EnumerateArray());
+    }
+
     [Fact]
     public async Task Customers_stored_by_an_earlier_release_are_matched()
     {
