@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Ecom.Contracts.Profiles;
+using Ecom.Testing;
 using Ecom.Testing.Infrastructure;
 using Xunit;
 
@@ -26,6 +27,10 @@ public sealed class RefusalTests(Backends backends) : DestinationFixture(backend
         await WaitForMembersAsync(Tools, "late", "silent");
         var campaign = await SendAsync(
             "POST /v1/campaigns", new { name = "Spring", audienceId = id, windowDays = 7, controlShare = 0.01 });
+        await Eventually.BeTrueAsync(async () => await CountAsync("campaign_members") == 2);
+
+        // The control group is drawn by chance, and is left out of the lists.
+        await ExecuteAsync("update campaign_members set is_control = false");
 
         await IngestAsync("/v1/identify", new
         {
