@@ -72,6 +72,15 @@ internal static class Challenge
         };
     }
 
+    /// <summary>Returns the baselines that did no better than an import's run.</summary>
+    public static string[] ListBeatenBaselines(FinishedTraining finished) =>
+    [
+        .. from baseline in finished.Result.Baselines
+           let metric = finished.Trainer.Metric
+           where finished.Run.RequestedBy == "import" && baseline.Value[metric] <= finished.Result.Metrics[metric]
+           select baseline.Key,
+    ];
+
     /// <summary>Parses the options that are stored with a run or a version.</summary>
     public static TrainerOptions ReadOptions(Trainer trainer, string json) =>
         trainer.ReadOptions(JsonSerializer.Deserialize<JsonElement>(json));

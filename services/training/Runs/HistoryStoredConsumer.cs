@@ -9,7 +9,8 @@ namespace Ecom.Training.Runs;
 /// <summary>Trains the first models for which the history has data. The inbox makes it idempotent.</summary>
 internal sealed class HistoryStoredConsumer(RunStore runs) : IConsumer<HistoryStored>
 {
-    // With little data, the blend and the trees may lose to their baselines, so those are trained too.
+    // With little data, the blend and the trees may lose to their baselines, so those are queued too. A
+    // promoted version removes the runs of the baselines that it has beaten.
     private static readonly (string Trainer, string[] Kinds)[] _trainers =
     [
         ("blend", ["OrderPlaced", "ProductViewed"]),

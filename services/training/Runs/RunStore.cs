@@ -125,6 +125,15 @@ internal sealed class RunStore(NpgsqlDataSource database, AutomaticAuditWriter a
         await connection.CommitAsync(cancellation);
     }
 
+    /// <summary>Removes the runs of some trainers that an import has queued, and that have not begun.</summary>
+    public static Task DropImportedAsync(NpgsqlConnection connection, string[] trainers, CancellationToken cancellation)
+    {
+        const string Sql =
+            "delete from runs where state = 'queued' and requested_by = 'import' and trainer = any(@trainers)";
+
+        return connection.ExecuteAsync(Sql, new { trainers }, cancellation);
+    }
+
     public async Task<RunRow?> FindAsync(Guid runId, CancellationToken cancellation)
     {
         return await database.QuerySingleOrDefaultAsync<RunRow>(

@@ -76,6 +76,7 @@ internal sealed class VersionWriter(
         {
             await champions.ReplaceAsync(
                 connection, champion, version, ChampionStore.Gatekeeper, gate.Reason, cancellation);
+            await RunStore.DropImportedAsync(connection, Challenge.ListBeatenBaselines(finished), cancellation);
         }
 
         if (Challenge.FindBetterBaseline(finished, champion) is { } baseline)

@@ -52,9 +52,10 @@ public sealed class FirstModelTests(Backends backends) : IClassFixture<Backends>
     }
 
     [Theory]
-    [InlineData("first-model", 3)]
-    [InlineData("a person", 1)]
-    public async Task An_import_trains_again_only_if_the_champion_is_the_first_from_live_events(string origin, int runs)
+    [InlineData("first-model", true)]
+    [InlineData("a person", false)]
+    public async Task An_import_trains_again_only_if_the_champion_is_the_first_from_live_events(
+        string origin, bool trains)
     {
         await using var training = await TrainingFixture.StartAsync(backends);
         await training.TrainAsync("popularity");
@@ -67,7 +68,23 @@ public sealed class FirstModelTests(Backends backends) : IClassFixture<Backends>
         });
         await training.ConsumedAsync();
 
-        Assert.Equal(runs, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength());
+        Assert.Equal(trains, (await training.GetAsync("/v1/runs")).GetProperty("runs").GetArrayLength() > 1);
+    }
+
+    [Fact]
+    public async Task An_import_does_not_train_a_baseline_that_its_first_model_has_beaten()
+    {
+        await using var training = await TrainingFixture.StartAsync(backends);
+        training.Interactions = PlantedTastes.ToBody(
+            PlantedTastes.Visits(browsers: 500, PlantedTastes.Start, TimeSpan.FromMinutes(10)));
+
+        await training.PublishAsync(new HistoryStored { EventId = Guid.NewGuid(), Kinds = ["ProductViewed"] });
+        await training.ConsumedAsync();
+
+        var runs = await Eventually.ReadAsync(
+            async () => (await training.GetAsync("/v1/runs")).GetProperty("runs").EnumerateArray().ToArray(),
+            all => all.All(run => run.GetProperty("state").GetString() == "succeeded"));
+        Assert.Equal("blend", Assert.Single(runs).GetProperty("trainer").GetString());
     }
 
     [Fact]
