@@ -8,22 +8,28 @@ namespace Ecom.Profiling.Predictions;
 /// <summary>Reads the orders and visits from which customers are scored.</summary>
 internal static class CustomerActivityReader
 {
-    // Ordered by customer, so that each customer's rows are adjacent.
+    // Orders meet their refunds by grouping. A join takes quadratic time while an import's statistics are missing.
+    // Each customer's rows are adjacent.
     private const string Orders = """
-        with back as (
-            select customer_id, order_id, sum(amount) as amount from customer_refunds
-            where customer_id = any($1) group by customer_id, order_id)
-        select own.customer_id, (date_part('epoch', own.placed_at) * 1000)::bigint,
-               greatest(0, own.spent - coalesce(back.amount, 0))::float8, cardinality(own.products),
-               coalesce(total.amount, 0)::float8, own.spent::float8
-        from customer_orders own
-        left join back using (customer_id, order_id)
-        left join (select customer_id, sum(amount) as amount from back group by customer_id) total using (customer_id)
-        where own.customer_id = any($1) and not exists (
+        select customer_id, (date_part('epoch', placed_at) * 1000)::bigint, greatest(0, spent - back)::float8, lines,
+               total_back::float8, spent::float8
+        from (
+            select customer_id, order_id, max(placed_at) as placed_at, max(spent) as spent, max(lines) as lines,
+                   sum(back) as back, sum(sum(back)) over (partition by customer_id) as total_back
+            from (
+                select customer_id, order_id, placed_at, spent, cardinality(products) as lines, 0 as back
+                from customer_orders where customer_id = any($1)
+                union all
+                select customer_id, order_id, null, null, null, coalesce(amount, 0)
+                from customer_refunds where customer_id = any($1)
+            ) entries
+            group by customer_id, order_id
+        ) own
+        where placed_at is not null and not exists (
             select from consents n
             where n.customer_id = own.customer_id and n.purpose = 'profiling' and not n.granted)
             and not exists (select from known_fraud f where f.customer_id = own.customer_id)
-        order by own.customer_id, own.placed_at, own.order_id
+        order by customer_id, placed_at, order_id
         """;
 
     /// <summary>
