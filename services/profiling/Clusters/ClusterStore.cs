@@ -45,8 +45,8 @@ internal sealed class ClusterStore(NpgsqlDataSource database)
     public Task SaveAsync(ClusterTraining training, CancellationToken cancellation)
     {
         const string Sql = """
-            insert into changed_customers (customer_id, live, visit)
-            select customer_id, false, false from customers where @Count > 0 or exists (select from clusters);
+            insert into changed_customers (customer_id, live, visit, regrouped)
+            select customer_id, false, false, true from customers where @Count > 0 or exists (select from clusters);
             delete from cluster_models;
             insert into cluster_models (trained_at, orders, categorised_products, model)
             values (@At, @Orders, @Categorised, @model::jsonb);

@@ -26,6 +26,9 @@ internal sealed record ProfileCause
     /// <summary>Whether nothing but visits happened.</summary>
     public bool IsOnlyVisit { get; init; }
 
+    /// <summary>Whether nothing but the model of the segments or clusters changed.</summary>
+    public bool IsOnlyRegrouped { get; init; }
+
     /// <summary>Whether the customer granted or renewed a consent.</summary>
     public bool IsConsent { get; init; }
 

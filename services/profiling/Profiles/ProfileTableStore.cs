@@ -120,6 +120,19 @@ internal static class ProfileTableStore
         return await QueryAsync(connection, Sql, ToParameters(customerIds, interests), cancellation);
     }
 
+    /// <summary>Returns stored profiles, and records that they are written to the cache again.</summary>
+    public static async Task<IReadOnlyList<CustomerProfile>> TouchAsync(
+        NpgsqlConnection connection, string[] ids, CancellationToken cancellation)
+    {
+        const string Sql = $"""
+            with touched as (update profiles set redis_position = default where customer_id = any(@ids) returning *)
+            select p.*, {Extras}
+            from touched p left join customer_segments using (customer_id)
+            """;
+
+        return await QueryAsync(connection, Sql, new { ids }, cancellation);
+    }
+
     /// <summary>Computes a profile without storing it. Returns null for an unknown customer.</summary>
     public static async Task<CustomerProfile?> FindAsync(
         NpgsqlConnection connection,

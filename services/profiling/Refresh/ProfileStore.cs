@@ -68,9 +68,7 @@ internal sealed class ProfileStore(
             causes[cleared] = causes[cleared] with { IsFraudReversed = true };
         }
 
-        await CartStore.UpdateAsync(connection, [.. causes.Keys], clock.GetUtcNow(), cancellation);
-        var interestsById = await interests.ReadAsync(connection, causes.Keys, cancellation);
-        var before = await ProfileTableStore.BuildAsync(connection, causes.Keys, interestsById, cancellation);
+        var before = await BuildAsync(connection, causes.Values, cancellation);
         var scored = await scores.ScoreAsync(connection, causes.Keys, cancellation);
         var eligible = before.Where(one => one.Orders > 0 || one.ClusterId is not null).Select(one => one.CustomerId);
         var clustered = await clusters.AssignAsync(
@@ -84,7 +82,8 @@ internal sealed class ProfileStore(
             .ToArray();
         await cache([.. changes.Select(change => change.After)]);
         await SaveSegmentsAsync(connection, changes, cancellation);
-        var mayHaveBought = changes.Where(one => !one.Cause.IsOnlyVisit).Select(one => one.After.CustomerId);
+        var mayHaveBought = changes.Where(one => one.Cause is { IsOnlyVisit: false, IsOnlyRegrouped: false })
+            .Select(one => one.After.CustomerId);
         await replenishments.UpdateAsync(connection, [.. mayHaveBought], cancellation);
         var moves = await audiences.UpdateAsync(connection, changes, cancellation);
         var messages = toMessages(changes).Select(message =>
@@ -92,6 +91,26 @@ internal sealed class ProfileStore(
         await outbox.AddAsync(connection, [.. messages, .. moves], cancellation);
         await transaction.CommitAsync(cancellation);
         return [.. causes.Keys];
+    }
+
+    private async Task<List<CustomerProfile>> BuildAsync(
+        NpgsqlConnection connection, IEnumerable<ProfileCause> causes, CancellationToken cancellation)
+    {
+        var ids = causes.ToLookup(one => one.IsOnlyRegrouped && !one.IsFraudReversed, one => one.CustomerId);
+        var profiles = new List<CustomerProfile>();
+        if (ids[false].ToArray() is [_, ..] changed)
+        {
+            await CartStore.UpdateAsync(connection, changed, clock.GetUtcNow(), cancellation);
+            var interestsById = await interests.ReadAsync(connection, changed, cancellation);
+            profiles.AddRange(await ProfileTableStore.BuildAsync(connection, changed, interestsById, cancellation));
+        }
+
+        if (ids[true].ToArray() is [_, ..] regrouped)
+        {
+            profiles.AddRange(await ProfileTableStore.TouchAsync(connection, regrouped, cancellation));
+        }
+
+        return profiles;
     }
 
     // Returns the statement that removes a batch of marks and reports why each profile is due.
@@ -112,10 +131,11 @@ internal sealed class ProfileStore(
                     select distinct customer_id from changed_customers
                     where {marks} and customer_id > @after
                     order by customer_id limit @count))
-                returning customer_id, live, visit, consent, imported_at
+                returning customer_id, live, visit, consent, imported_at, regrouped
             )
             select customer_id, bool_or(live) as is_live, bool_or(visit) as is_visit, bool_or(consent) as is_consent,
-                   bool_and(imported_at is not null) as is_imported, bool_and(visit) as is_only_visit
+                   bool_and(imported_at is not null) as is_imported, bool_and(visit) as is_only_visit,
+                   bool_and(regrouped) as is_only_regrouped
             from taken group by customer_id order by customer_id
             """;
     }

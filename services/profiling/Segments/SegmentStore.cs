@@ -51,8 +51,8 @@ internal sealed class SegmentStore(NpgsqlDataSource database)
     public async Task MarkOutdatedAsync(int version, CancellationToken cancellation)
     {
         const string Sql = $"""
-            insert into changed_customers (customer_id, live, visit)
-            select customer_id, false, false from ({OutdatedSql}) others
+            insert into changed_customers (customer_id, live, visit, regrouped)
+            select customer_id, false, false, true from ({OutdatedSql}) others
             """;
 
         await database.ExecuteAsync(Sql, new { version }, cancellation);
