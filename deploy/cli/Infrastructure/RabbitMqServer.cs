@@ -23,6 +23,10 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     /// <summary>The Erlang argument that limits the write-ahead log from 4.3 on. See rabbitmq.conf.</summary>
     public const string WalLimit = "-rabbit quorum_wal_max_size_bytes 33554432";
 
+    // Each queue reports its statistics every five seconds by default, which is much of what an idle broker costs.
+    // A cluster should keep that default, because the same timer repairs the record of a queue's leader.
+    private const string RareStatistics = "-rabbit quorum_tick_interval 30000";
+
     private const string ManagementPort = "rabbitmq-management";
     private const string DistributionPort = "rabbitmq-distribution";
 
@@ -160,7 +164,8 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
         // cost more, since the schedulers keep waking each other.
         ["RABBITMQ_SCHEDULER_BIND_TYPE"] = "u",
         ["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] = $"+S {Math.Max(1, Environment.ProcessorCount / 2)} "
-            + "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1} " + WalLimit,
+            + "+sbwt none +sbwtdcpu none +sbwtdio none -kernel inet_dist_use_interface {127,0,0,1} "
+            + $"{WalLimit} {RareStatistics}",
     };
 
     private void WriteSettings(string folder)
