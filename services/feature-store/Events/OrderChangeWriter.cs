@@ -2,6 +2,7 @@ using Ecom.Contracts.Orders;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.Messaging;
+using Ecom.Messaging.Pages;
 using Ecom.Storage.Orders;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -12,8 +13,6 @@ namespace Ecom.FeatureStore.Events;
 /// <remarks>Distinct counts and times cannot be subtracted from, so other writers wait for the recomputation.</remarks>
 internal sealed class OrderChangeWriter
 {
-    private const int MaxMessages = 64;
-
     private readonly NpgsqlDataSource _database;
     private readonly EventWriter _events;
     private readonly OnlineFeatures _online;
@@ -25,7 +24,7 @@ internal sealed class OrderChangeWriter
         NpgsqlDataSource database, EventWriter events, OnlineFeatures online, PartitionStore months, TimeProvider clock)
     {
         (_database, _events, _online, _months, _clock) = (database, events, online, months, clock);
-        _batcher = new MessageBatcher<OrderChanged>(MaxMessages, RecordBatchAsync);
+        _batcher = new MessageBatcher<OrderChanged>(Page.MaxItems, RecordBatchAsync);
     }
 
     /// <summary>Records a change in a batch with others. An outdated or repeated one has no effect.</summary>

@@ -47,13 +47,15 @@ internal static class OrderEventStore
         var orders = Array.ConvertAll(changes, one => one.OrderId);
         var known = changes.Where(one => one.Removed || (one.Previous.Order ?? one.Current.Order) is not null)
             .Select(one => one.OrderId).ToArray();
+
+        // "is true" keeps the pairs out of the index, which would try each id with each time in each month.
         var command = new NpgsqlCommand(
             $"""
             with old as materialized (
                 select at, id from shop_events
                 where {OfOrders} and id <> all(@kept) and (kind <> 'OrderPlaced' or reference = any(@known)))
             delete from shop_events
-            where at = any(array(select at from old)) and id = any(array(select id from old))
+            where at = any(array(select at from old)) and ((at, id) in (select at, id from old)) is true
             returning {EventRow.Columns}
             """,
             connection);
