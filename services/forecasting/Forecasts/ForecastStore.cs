@@ -2,7 +2,6 @@ using System.Data;
 using Dapper;
 using Ecom.Contracts.Forecasts;
 using Ecom.Forecasting.Algorithms.Methods;
-using Ecom.Forecasting.Api;
 using Ecom.Forecasting.Sales;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
@@ -26,9 +25,9 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
 
     static ForecastStore()
     {
-        SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyList<MethodBacktest>>());
-        SqlMapper.AddTypeHandler(new JsonColumnReader<ForecastSeason>());
-        SqlMapper.AddTypeHandler(new JsonColumnReader<ForecastExplanation>());
+        JsonColumn.Map<IReadOnlyList<MethodBacktest>>();
+        JsonColumn.Map<ForecastSeason>();
+        JsonColumn.Map<ForecastExplanation>();
     }
 
     /// <summary>Saves a batch, advances the run's cursor and publishes the demand in one transaction.</summary>

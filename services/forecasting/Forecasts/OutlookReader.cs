@@ -45,9 +45,6 @@ internal sealed class OutlookReader(NpgsqlDataSource database)
         }
     }
 
-    public async Task<ProductOutlook?> FindAsync(string productId, CancellationToken cancellation) =>
-        (await ReadAsync([productId], cancellation)).GetValueOrDefault(productId);
-
     private sealed record OutlookRow
     {
         public required string ProductId { get; init; }

@@ -9,7 +9,7 @@ namespace Ecom.Forecasting.Suppliers;
 /// <summary>Stores suppliers in the table <c>suppliers</c>.</summary>
 internal sealed class SupplierStore(NpgsqlDataSource database)
 {
-    static SupplierStore() => SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyList<ClosedPeriod>>());
+    static SupplierStore() => JsonColumn.Map<IReadOnlyList<ClosedPeriod>>();
 
     /// <summary>Returns the calendars of products' suppliers by product ID, where they have one.</summary>
     public static async Task<Dictionary<string, OrderCalendar>> ReadCalendarsAsync(

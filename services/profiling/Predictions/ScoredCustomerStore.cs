@@ -1,7 +1,6 @@
 using Dapper;
 using Ecom.Algorithms.Customers;
 using Ecom.Profiling.Disputes;
-using Ecom.Profiling.Events;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -15,9 +14,9 @@ internal sealed class ScoredCustomerStore(NpgsqlDataSource database)
 {
     static ScoredCustomerStore()
     {
-        SqlMapper.AddTypeHandler(new JsonColumnReader<RepeatModel>());
-        SqlMapper.AddTypeHandler(new JsonColumnReader<FirstOrderModel>());
-        SqlMapper.AddTypeHandler(new JsonColumnReader<ShopMargin>());
+        JsonColumn.Map<RepeatModel>();
+        JsonColumn.Map<FirstOrderModel>();
+        JsonColumn.Map<ShopMargin>();
     }
 
     private const string Select = """

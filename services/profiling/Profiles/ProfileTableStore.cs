@@ -84,9 +84,9 @@ internal static class ProfileTableStore
 
     static ProfileTableStore()
     {
-        SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyDictionary<string, string>>());
-        SqlMapper.AddTypeHandler(new JsonColumnReader<IReadOnlyList<Consent>>());
-        SqlMapper.AddTypeHandler(new JsonColumnReader<CustomerInterests>());
+        JsonColumn.Map<IReadOnlyDictionary<string, string>>();
+        JsonColumn.Map<IReadOnlyList<Consent>>();
+        JsonColumn.Map<CustomerInterests>();
     }
 
     /// <summary>

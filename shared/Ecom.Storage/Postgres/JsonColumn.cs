@@ -12,7 +12,7 @@ public static class JsonColumn
 }
 
 /// <summary>Maps a JSON column to and from a value.</summary>
-public class JsonColumn<T> : SqlMapper.TypeHandler<T>
+public sealed class JsonColumn<T> : SqlMapper.TypeHandler<T>
 {
     /// <inheritdoc />
     public override T Parse(object value) => JsonSerializer.Deserialize<T>((string)value, JsonSerializerOptions.Web)!;

@@ -1,7 +1,6 @@
 using System.Data;
 using Dapper;
 using Ecom.Hosting.Http;
-using Ecom.Profiling.Events;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -29,7 +28,7 @@ internal sealed class CampaignStore(NpgsqlDataSource database, TimeProvider cloc
 
     static CampaignStore()
     {
-        SqlMapper.AddTypeHandler(new JsonColumnReader<SizeCheck>());
+        JsonColumn.Map<SizeCheck>();
         SqlMapper.AddTypeHandler(new ResultReader());
     }
 
@@ -128,7 +127,7 @@ internal sealed class CampaignStore(NpgsqlDataSource database, TimeProvider cloc
     {
         public override CampaignResult Parse(object value)
         {
-            var (members, control, status) = new JsonColumnReader<Totals>().Parse(value);
+            var (members, control, status) = new JsonColumn<Totals>().Parse(value);
             return CampaignResults.Compute(members, control, status);
         }
 
