@@ -11,7 +11,11 @@ internal static class ErrorsCommand
 {
     private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
     private static readonly Option<string?> _service = new("--service") { Description = "Filters by service." };
-    private static readonly Option<string?> _queue = new("--queue") { Description = "Filters by consumer queue." };
+    private static readonly Option<string?> _queue = new("--queue")
+    {
+        Description = "Filters by service and kind of message, as the list names them, such as fraud-order-placed.",
+    };
+
     private static readonly Option<string?> _type = new("--type")
     {
         Description = "Filters by full or short message type name, such as OrderPlaced.",
@@ -118,7 +122,7 @@ internal static class ErrorsCommand
         {
             if (result.GetResult(ids) is null && result.GetResult(_queue) is null && result.GetResult(_type) is null)
             {
-                result.AddError("Specify ids, or --queue or --type.");
+                result.AddError("Specify ids, or --queue or --type. --service alone would discard too much.");
             }
         });
         command.SetAction((parsed, cancellation) => HandleAsync(

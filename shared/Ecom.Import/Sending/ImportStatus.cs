@@ -74,7 +74,8 @@ public static class ImportStates
 public sealed record UndoResult(int Orders = 0, int Products = 0, int Skipped = 0)
 {
     /// <summary>What undoing leaves in place.</summary>
-    public string Kept { get; } = "Customers' details and consents, payments, visits and trained models are kept.";
+    public string Kept { get; } = "Customers' details and consents, payments, visits and trained models are kept. "
+        + "So are the orders that another import or source also reported.";
 
     /// <summary>The other imports that have some of its orders, which therefore stay.</summary>
     public IReadOnlyList<Guid> OtherImports { get; init; } = [];
