@@ -120,14 +120,17 @@ internal sealed class ReplenishmentStore(NpgsqlDataSource database, Shop shop, T
     }
 
     /// <summary>Returns totals that change when a new estimate is worthwhile.</summary>
-    public Task<(long Rows, long Orders, long Refunded, long Variants)> ReadTotalsAsync(CancellationToken cancellation)
+    /// <returns>Null while the profiles of an import are not built yet.</returns>
+    public async Task<(long Rows, long Orders, long Refunded, long Variants)?> FindTotalsAsync(
+        CancellationToken cancellation)
     {
         const string Sql = """
             select count(*), coalesce(sum(orders), 0), coalesce(sum(refunded), 0)::bigint,
                    (select count(group_id) from products)
-            from profiles
+            from profiles having (select max(imported_at) from changed_customers) is null
             """;
 
-        return database.QuerySingleAsync<(long, long, long, long)>(Sql, null, cancellation);
+        var rows = await database.QueryAsync<(long, long, long, long)>(Sql, null, cancellation);
+        return rows is [var totals] ? totals : null;
     }
 }

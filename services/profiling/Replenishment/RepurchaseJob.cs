@@ -1,16 +1,11 @@
 using Ecom.Messaging.Pages;
-using Ecom.Profiling.Profiles;
 using Ecom.Storage.Jobs;
 
 namespace Ecom.Profiling.Replenishment;
 
 /// <summary>Keeps the typical intervals between purchases up to date.</summary>
 internal sealed class RepurchaseJob(
-    ReplenishmentStore store,
-    ArrivingHistoryStore history,
-    ChangedCustomerStore changed,
-    Leases leases,
-    ILogger<RepurchaseJob> logger)
+    ReplenishmentStore store, ArrivingHistoryStore history, Leases leases, ILogger<RepurchaseJob> logger)
     : LeasedJob("repurchase-intervals", TimeSpan.FromSeconds(2), leases, logger)
 {
     // A small shop is read every few seconds, and one with a million customers every three hours.
@@ -23,12 +18,11 @@ internal sealed class RepurchaseJob(
     protected override async Task RunAsync(CancellationToken cancellation)
     {
         if (await history.ReadStateAsync(cancellation) == ImportState.Arriving
-            || await changed.IsAnyImportedAsync(cancellation))
+            || await store.FindTotalsAsync(cancellation) is not { } totals)
         {
             return;
         }
 
-        var totals = await store.ReadTotalsAsync(cancellation);
         if (totals != _totals)
         {
             await store.EstimateAsync(cancellation);
