@@ -27,8 +27,15 @@ public sealed class ProjectionTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _running = await StartAsync();
-        await Task.WhenAll(Enumerable.Range(0, 60).Select(back =>
-            Shop.PublishAsync(Order($"o{back}", "tea", 10, LastDay.AddDays(-back)) with { Backfill = true })));
+        await Task.WhenAll(
+            from back in Enumerable.Range(0, 60)
+            let order = Order($"o{back}", "tea", 10, LastDay.AddDays(-back))
+            select Shop.PublishAsync(order with
+            {
+                Lines = [order.Lines[0] with { UnitPrice = Pounds(5) }],
+                Total = Pounds(50),
+                Backfill = true,
+            }));
         await Shop.ForecastAllAsync();
     }
 
@@ -41,6 +48,7 @@ public sealed class ProjectionTests : IAsyncLifetime
         await SendAsync(Tea(70) with { ChangedAt = Shop.Clock.Now.AddDays(-363), Backfill = true });
         await SendAsync(Tea(20) with { Backfill = true });
         await Shop.BuyAsync("tea", 500, days: 90);
+        await Shop.SettleAsync();
 
         var (health, proposal) = (await ReadHealthAsync(), (await FindProposalAsync())!);
         Assert.Equal(("low", Today.AddDays(2), Today.AddDays(-5)), (health.State, health.RunsOutOn, health.OrderBy));
