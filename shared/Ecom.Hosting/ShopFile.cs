@@ -13,7 +13,7 @@ internal sealed class ShopFile(StoredShop stored, IConfiguration configuration, 
 {
     private string? _loadedText;
 
-    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+    protected override TimeSpan IdleInterval => stored.Json is null ? TimeSpan.Zero : base.IdleInterval;
 
     /// <summary>Binds the stored settings or else the file, and overrides them with the configuration.</summary>
     public static void Bind(ShopOptions options, IConfiguration configuration, StoredShop stored)

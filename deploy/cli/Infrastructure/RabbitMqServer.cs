@@ -31,10 +31,10 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
     private const string DistributionPort = "rabbitmq-distribution";
 
     // The broker loads about a thousand modules one by one and copies the function table each time. Preloading them per
-    // application saves a third of its start-up time. The helper programs that it starts every minute must not inherit
-    // this.
+    // application saves a third of its start-up time. Every minute it also boots a second Erlang machine, only to
+    // start the port mapper that Ecom supervises anyway. With +V that machine prints its version and ends at once.
     private const string LoadModules = """
-        -eval 'os:unsetenv("ERL_AFLAGS"),
+        -eval 'os:putenv("ERL_AFLAGS", "+V"),
             [catch code:ensure_modules_loaded([list_to_atom(filename:rootname(File))
             || File <- filelib:wildcard("*.beam", code:lib_dir(App) ++ "/ebin")])
             || App <- [kernel, stdlib, rabbit, rabbit_common, rabbitmq_prelaunch, ra, mnesia, ssl, inets, compiler,

@@ -1,25 +1,26 @@
 using System.Net;
-using System.Threading.RateLimiting;
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Options;
 
 namespace Ecom.Console.Sessions;
 
 /// <summary>Limits sign-in attempts per IP address per minute, to slow down guessing.</summary>
-internal sealed class LoginLimit(IOptions<ConsoleOptions> options) : IDisposable
+/// <remarks>A PartitionedRateLimiter would wake the process ten times a second.</remarks>
+internal sealed class LoginLimit(IMemoryCache counts, IOptions<ConsoleOptions> options)
 {
-    private readonly PartitionedRateLimiter<IPAddress> _limiter = PartitionedRateLimiter.Create<IPAddress, IPAddress>(
-        address => RateLimitPartition.GetFixedWindowLimiter(address, _ => new FixedWindowRateLimiterOptions
-        {
-            PermitLimit = options.Value.LoginsPerMinute,
-            Window = TimeSpan.FromMinutes(1),
-        }));
+    private static readonly TimeSpan _window = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _lock = new();
 
     /// <summary>Returns false if the address has reached its limit for this minute.</summary>
     public bool TryAcquire(IPAddress? address)
     {
-        using var lease = _limiter.AttemptAcquire(address ?? IPAddress.None);
-        return lease.IsAcquired;
+        lock (_lock)
+        {
+            var attempts = counts.GetOrCreate(
+                (this, address), _ => new StrongBox<long>(), new() { AbsoluteExpirationRelativeToNow = _window })!;
+            return ++attempts.Value <= options.Value.LoginsPerMinute;
+        }
     }
-
-    public void Dispose() => _limiter.Dispose();
 }

@@ -13,6 +13,8 @@ namespace Ecom.Hosting.Jobs;
 /// <param name="interval">The time between runs, which is a minimum if the job has <see cref="Tables"/>.</param>
 public abstract class Job(TimeSpan interval) : BackgroundService
 {
+    private static readonly TimeSpan _frequent = TimeSpan.FromSeconds(20);
+
     private readonly SharedTicks _ticks = new(interval);
 
     // Idle jobs that all ran at once would keep the whole connection pool open.
@@ -88,11 +90,16 @@ public abstract class Job(TimeSpan interval) : BackgroundService
         Cycles++;
         var maxInterval = Tables is [] || retryAfter is not null ? TimeSpan.Zero : MaxInterval * _jitter;
         bool isDue;
-        do
+        while ((isDue = await _ticks.WaitAsync(maxInterval, retryAfter ?? TimeSpan.MaxValue, cancellation))
+            && retryAfter is null && Waker?.Activation is { } activation && IsAsleep)
         {
-            isDue = await _ticks.WaitAsync(maxInterval, retryAfter ?? TimeSpan.MaxValue, cancellation);
+            // Frequent ticks would keep waking the process. Rare ones go on, so that the first request after a quiet
+            // time does not meet all jobs at once.
+            if (Tables is [] && interval < _frequent && IdleInterval - SinceBegun is { Ticks: > 0 } rest)
+            {
+                await _ticks.SleepAsync(activation, rest, cancellation);
+            }
         }
-        while (isDue && retryAfter is null && IsAsleep);
 
         (_isTold, _begunAt) = (false, Stopwatch.GetTimestamp());
         BegunCycles++;

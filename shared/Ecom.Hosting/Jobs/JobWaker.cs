@@ -8,6 +8,7 @@ public sealed class JobWaker
 {
     private readonly Lazy<Job[]> _jobs;
     private long _activeAtMs = Environment.TickCount64;
+    private TaskCompletionSource? _activation;
 
     /// <summary>Finds the jobs among the hosted services when they are first needed.</summary>
     public JobWaker(IServiceProvider services) => _jobs = new(() =>
@@ -28,11 +29,15 @@ public sealed class JobWaker
 
     internal TimeSpan IdleAfter { get; set; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>Completes when work is next reported. Read it before <see cref="IsIdle"/>.</summary>
+    internal Task Activation => LazyInitializer
+        .EnsureInitialized(ref _activation, () => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+
     /// <summary>Reports work, which keeps the process from being idle.</summary>
     public void NotifyActive()
     {
         var wasIdle = IsIdle;
-        Volatile.Write(ref _activeAtMs, Environment.TickCount64);
+        MarkActive();
         if (wasIdle)
         {
             Written?.Invoke();
@@ -42,7 +47,7 @@ public sealed class JobWaker
     /// <summary>Reports that a request or a message has been handled.</summary>
     public void NotifyWritten()
     {
-        Volatile.Write(ref _activeAtMs, Environment.TickCount64);
+        MarkActive();
         Written?.Invoke();
     }
 
@@ -55,6 +60,12 @@ public sealed class JobWaker
     {
         NotifyActive();
         Wake(job => job.Tables is not []);
+    }
+
+    private void MarkActive()
+    {
+        Volatile.Write(ref _activeAtMs, Environment.TickCount64);
+        Interlocked.Exchange(ref _activation, null)?.SetResult();
     }
 
     private void Wake(Func<Job, bool> isConcerned)

@@ -62,6 +62,10 @@ public sealed class SharedTicks(TimeSpan interval)
         return !cancellation.IsCancellationRequested;
     }
 
+    /// <summary>Waits without ticks until a signal, a call of Wake or NotifyChange, or the timeout.</summary>
+    internal Task SleepAsync(Task signal, TimeSpan timeout, CancellationToken cancellation) =>
+        WaitForAsync([signal, _woken.Task, _changed.Task], timeout, cancellation);
+
     /// <summary>Returns the time of the tick after the given one, in milliseconds of the system tick count.</summary>
     internal long NextAfter(long atMs) =>
         atMs + _intervalMs - (_intervalMs > MaxSharedMs ? 0 : (atMs + _phaseMs) % _intervalMs);
@@ -82,6 +86,6 @@ public sealed class SharedTicks(TimeSpan interval)
     {
         using var timer = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         await Task.WhenAny([.. signals, Task.Delay(timeout, timer.Token)]);
-        await timer.CancelAsync();
+        timer.Cancel();
     }
 }

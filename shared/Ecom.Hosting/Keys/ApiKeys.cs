@@ -112,17 +112,20 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     }
 
     /// <inheritdoc />
-    protected override async Task RefreshAsync(CancellationToken cancellation)
+    protected override Task RefreshAsync(CancellationToken cancellation)
     {
         // The content is compared because a symbolic link keeps its timestamp when its target changes.
+        // Reading such a small file asynchronously would cost more, since each step wakes another thread.
         var path = options.Value.Path ?? throw new InvalidOperationException("Keys:Path is not set.");
-        var text = await File.ReadAllTextAsync(path, cancellation);
+        var text = File.ReadAllText(path);
         if (text != _loadedText)
         {
             Load(JsonSerializer.Deserialize<KeyFile>(text, JsonSerializerOptions.Web)?.Keys
                 ?? throw new JsonException($"{path} has no list \"keys\"."));
             _loadedText = text;
         }
+
+        return Task.CompletedTask;
     }
 
     private static string DescribeEntry(JsonElement entry, int index) =>

@@ -34,7 +34,7 @@ internal sealed class SettingsFollower(
         PooledConnectionLifetime = TimeSpan.FromMinutes(2),
     })
     {
-        Timeout = 2 * SettingsPublisher.MaxWait,
+        Timeout = SettingsPublisher.MaxWait + TimeSpan.FromSeconds(5),
     };
 
     private readonly string _unsampled = $"00-{ActivityTraceId.CreateRandom()}-{ActivitySpanId.CreateRandom()}-00";

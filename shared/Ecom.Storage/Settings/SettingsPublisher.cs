@@ -16,7 +16,7 @@ public abstract class SettingsPublisher(SharedSettings settings, IServiceProvide
     : PollingCache(settings.Description, TimeSpan.FromSeconds(2), logger)
 {
     /// <summary>How long a request waits for a version other than the one that its caller has.</summary>
-    internal static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(10);
+    internal static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(25);
 
     private readonly SemaphoreSlim _reloading = new(1);
     private volatile Snapshot _current = new("");

@@ -43,6 +43,7 @@ public sealed class SleepingJobTests : IAsyncLifetime
         await Eventually.BeTrueAsync(() => _due.Runs > 5);
 
         _waker.IdleAfter = TimeSpan.MaxValue;
+        _waker.NotifyActive();
 
         await Eventually.BeTrueAsync(() => _sleeping.Runs > 5);
     }
