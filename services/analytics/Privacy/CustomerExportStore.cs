@@ -1,21 +1,20 @@
 using Ecom.Analytics.Timeline;
-using Ecom.Storage.Audit;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Analytics.Privacy;
 
-/// <summary>Exports the data stored about a customer, and records who did so.</summary>
-internal sealed class CustomerExportStore(NpgsqlDataSource database, ActivityReader activity, CustomerIdCache ids)
+/// <summary>Exports the data stored about a customer.</summary>
+internal sealed class CustomerExportStore(NpgsqlDataSource database, ActivityReader activity)
     : ICustomerExportStore<CustomerExport>
 {
     public async Task<CustomerExport?> ExportAsync(DataSubject subject, CancellationToken cancellation)
     {
         const string Segment = "select nullif(segment, '') from customers where customer_id = @customer";
 
-        var customer = await ids.ResolveAsync(subject.Id, cancellation);
-        var guest = await activity.ReadAsGuestAsync(subject with { Id = customer }, cancellation);
+        var customer = subject.Id;
+        var guest = await activity.ReadAsGuestAsync(subject, cancellation);
 
         // On a shared browser, a guest's order counts for the customer who signed in there.
         var guestSales = guest.Sales.Select(sale => sale with { CustomerId = null });
@@ -25,14 +24,7 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database, ActivityRea
             [.. await activity.ReadVisitsAsync(customer, to: null, limit: null, cancellation), .. guest.Visits],
             [.. await activity.ReadSearchesAsync(customer, cancellation), .. guest.Searches],
             [.. await activity.ReadSalesAsync(customer, to: null, limit: null, cancellation), .. guestSales]);
-        if (export is { Segment: null, Visits: [], Searches: [], Sales: [] })
-        {
-            return null;
-        }
-
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await connection.AuditAsync($"customer:{customer}", null, null, cancellation);
-        return export;
+        return export is { Segment: null, Visits: [], Searches: [], Sales: [] } ? null : export;
     }
 }
 

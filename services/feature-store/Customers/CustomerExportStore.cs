@@ -2,7 +2,6 @@ using System.Text.Json;
 using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.FeatureStore.Features;
-using Ecom.Storage.Audit;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -37,10 +36,7 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database, OnlineFeatu
 
     public async Task<CustomerExport?> ExportAsync(DataSubject subject, CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        var merged = await MergedCustomers.FindAsync(connection, [subject.Id], cancellation);
-        subject = subject with { Id = merged.GetValueOrDefault(subject.Id, subject.Id) };
-        var events = await connection.QueryAsync<string>(Sql, subject, cancellation);
+        var events = await database.QueryAsync<string>(Sql, subject, cancellation);
         if (events.Count == 0)
         {
             return null;
@@ -57,7 +53,6 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database, OnlineFeatu
                 EntityQuery.GetName(one.key.Kind),
                 one.key.Id,
                 [.. online.Set.GetFeatures(one.key.Kind).Select(f => FeatureResult.From(one.state.Read(f, now)))]));
-        await connection.AuditAsync($"customer:{subject.Id}", null, null, cancellation);
         return new CustomerExport(subject.Id, events.ConvertAll(row => JsonElement.Parse(row)), [.. features]);
     }
 }

@@ -3,7 +3,6 @@ using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.FeatureStore.Events;
 using Ecom.Messaging.Erasures;
-using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -38,7 +37,7 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
         await using var connection = await database.OpenTransactionAsync(cancellation);
         await WriterLockStore.AcquireExclusiveAsync(connection, cancellation);
         var anonymous = message.AnonymousIds.ToArray();
-        await erased.RecordAsync(connection, [message.CustomerId, .. anonymous], cancellation);
+        await erased.RecordAsync(connection, message, cancellation);
         var affected = (await FindAffectedAsync(connection, message.CustomerId, anonymous, cancellation)).ToHashSet();
         foreach (var period in message.SharedBrowsers)
         {
@@ -46,6 +45,7 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
         }
 
         await DeleteAsync(connection, message.CustomerId, anonymous, cancellation);
+        await ErasedPersonStore.UnlinkAsync(connection, message, cancellation);
         await online.RemoveAsync(
             [
                 new EntityKey(EntityKind.Customer, message.CustomerId),
@@ -71,7 +71,7 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
 
     // Returns the entities that the erased events affected. Refunds and disputes are erased with their order or
     // payment.
-    private async Task<IEnumerable<EntityKey>> ErasePeriodAsync(
+    private static async Task<IEnumerable<EntityKey>> ErasePeriodAsync(
         NpgsqlConnection connection, BrowserPeriod period, CancellationToken cancellation)
     {
         const string IsOwn = """
@@ -94,7 +94,6 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
             union select 'Visitor', @AnonymousId
             """;
 
-        await erased.RecordPeriodAsync(connection, period.AnonymousId, period.From, period.Until, cancellation);
         var rows = await connection.QueryAsync<(string Kind, string Id)>(sql, period, cancellation);
         return rows.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id));
     }
@@ -153,10 +152,8 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
             delete from shop_events where customer = @customer;
             delete from shop_events where customer is null and anonymous = any(@anonymous);
             update shop_events set anonymous = null where anonymous = any(@anonymous);
-            delete from sign_ins where customer_id = @customer or anonymous_id = any(@anonymous);
             """;
 
         await connection.ExecuteAsync(sql, new { customer, anonymous }, cancellation);
-        await connection.ExecuteAsync(MergedCustomers.Erase, new { customerId = customer }, cancellation);
     }
 }

@@ -3,7 +3,6 @@ using Ecom.Fraud.Decisions;
 using Ecom.Fraud.Features;
 using Ecom.Fraud.Lists;
 using Ecom.Fraud.Payments;
-using Ecom.Storage.Audit;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -100,12 +99,6 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database, ClearanceSt
             await connection.QueryAsync<ExportedListEntry>(Entries, arguments, cancellation),
             await connection.QueryAsync<string>(Sightings, arguments, cancellation),
             held);
-        if (export is { Payments: [], Cases: [], ListEntries: [], Sightings: [], LegalHolds: [] })
-        {
-            return null;
-        }
-
-        await connection.AuditAsync($"customer:{subject.Id}", null, null, cancellation);
-        return export;
+        return export is { Payments: [], Cases: [], ListEntries: [], Sightings: [], LegalHolds: [] } ? null : export;
     }
 }

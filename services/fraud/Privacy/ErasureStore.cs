@@ -135,14 +135,9 @@ internal sealed class ErasureStore(
             group by id having not bool_or(payment_id = any(@kept))
             """;
 
-        foreach (var period in message.SharedBrowsers)
-        {
-            await erased.RecordPeriodAsync(connection, period.AnonymousId, period.From, period.Until, cancellation);
-        }
-
+        await erased.RecordAsync(connection, message, cancellation);
         var names = await connection.QueryAsync<string>(Names, new { payments, kept }, cancellation);
-        string[] ids = [message.CustomerId, .. message.AnonymousIds, .. names.Select(PaymentIds.Erased)];
-        await erased.RecordAsync(connection, ids, cancellation);
+        await erased.RecordAsync(connection, names.ConvertAll(PaymentIds.Erased), cancellation);
     }
 
     // Customers who were linked only through this one leave the ring too.

@@ -1,5 +1,4 @@
 using Ecom.Profiling.Events;
-using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -8,17 +7,17 @@ namespace Ecom.Profiling.Privacy;
 /// <summary>Reads the data stored about a customer besides the profile, for an export.</summary>
 internal sealed class CustomerExportStore(NpgsqlDataSource database)
 {
-    public Task<IReadOnlyList<ExportedCampaign>> ReadCampaignsAsync(string customerId, CancellationToken cancellation)
+    public Task<List<ExportedCampaign>> ReadCampaignsAsync(string customerId, CancellationToken cancellation)
     {
         const string Sql = """
             select campaign_id, name, send_at, is_control from campaign_members join campaigns using (campaign_id)
             where customer_id = @customerId order by send_at
             """;
 
-        return ReadAsync<ExportedCampaign>(Sql, new { customerId }, cancellation);
+        return database.QueryAsync<ExportedCampaign>(Sql, new { customerId }, cancellation);
     }
 
-    public Task<IReadOnlyList<ExportedProduct>> ReadProductsAsync(string customerId, CancellationToken cancellation)
+    public Task<List<ExportedProduct>> ReadProductsAsync(string customerId, CancellationToken cancellation)
     {
         const string Sql = $"""
             select product_id, name
@@ -27,25 +26,14 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
             group by product_id, name order by sum(weight) desc, product_id
             """;
 
-        return ReadAsync<ExportedProduct>(Sql, new { Ids = new[] { customerId } }, cancellation);
+        return database.QueryAsync<ExportedProduct>(Sql, new { Ids = new[] { customerId } }, cancellation);
     }
 
-    public Task<IReadOnlyList<ExportedReplenishment>> ReadReplenishmentsAsync(
-        string customerId, CancellationToken cancellation) => ReadAsync<ExportedReplenishment>(
+    public Task<List<ExportedReplenishment>> ReadReplenishmentsAsync(
+        string customerId, CancellationToken cancellation) => database.QueryAsync<ExportedReplenishment>(
             "select product_id, due_on from replenishments where customer_id = @customerId order by 2, 1",
             new { customerId },
             cancellation);
-
-    public async Task AuditExportAsync(string customerId, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await connection.AuditAsync($"customer:{customerId}", null, null, cancellation);
-    }
-
-    private async Task<IReadOnlyList<T>> ReadAsync<T>(string sql, object values, CancellationToken cancellation)
-    {
-        return await database.QueryAsync<T>(sql, values, cancellation);
-    }
 }
 
 /// <summary>The day on which a customer is expected to need a product again.</summary>

@@ -18,22 +18,20 @@ internal sealed class CustomerExporter(
     CustomerListStore customers,
     EventStore events,
     PaymentOutcomeStore outcomes,
-    DestinationExportReader destinations,
-    CustomerIdCache ids)
+    DestinationExportReader destinations)
     : ICustomerExportStore<CustomerExport>
 {
     public async Task<CustomerExport?> ExportAsync(DataSubject subject, CancellationToken cancellation)
     {
-        var customerId = await ids.ResolveAsync(subject.Id, cancellation);
+        var customerId = subject.Id;
         var known = (await cache.TryFindAsync(customerId))?.Read()
             ?? await profiles.FindAsync(customerId, cancellation);
-        var behaviour = await events.ExportAsync(subject with { Id = customerId }, cancellation);
+        var behaviour = await events.ExportAsync(subject, cancellation);
         if (known is null && behaviour.EnumerateObject().All(part => part.Value.GetRawText() == "[]"))
         {
             return null;
         }
 
-        await holdings.AuditExportAsync(customerId, cancellation);
         return new CustomerExport(
             known,
             behaviour,

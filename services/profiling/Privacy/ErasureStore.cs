@@ -5,7 +5,6 @@ using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Destinations;
 using Ecom.Profiling.Disputes;
 using Ecom.Profiling.Profiles;
-using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -97,12 +96,7 @@ internal sealed class ErasureStore(
         var (customerId, browsers) = (message.CustomerId, message.AnonymousIds.ToArray());
         var shared = message.SharedBrowsers.Select(period => period.AnonymousId).ToArray();
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        await erased.RecordAsync(connection, [customerId, .. browsers], cancellation);
-        foreach (var period in message.SharedBrowsers)
-        {
-            await erased.RecordPeriodAsync(connection, period.AnonymousId, period.From, period.Until, cancellation);
-        }
-
+        await erased.RecordAsync(connection, message, cancellation);
         await ErasureLock.TakeAsync(connection, cancellation);
         await campaigns.AnonymiseAsync(connection, customerId, cancellation);
         foreach (var period in message.SharedBrowsers)
@@ -119,7 +113,7 @@ internal sealed class ErasureStore(
         await connection.ExecuteAsync(Profile, new { customerId }, cancellation);
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await destinations.QueueAsync(connection, customerId, cancellation);
-        await connection.ExecuteAsync(MergedCustomers.Erase, new { customerId }, cancellation);
+        await ErasedPersonStore.UnlinkAsync(connection, message, cancellation);
         await transaction.CommitAsync(cancellation);
     }
 

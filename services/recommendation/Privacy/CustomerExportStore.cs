@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Ecom.Recommendation.Experiments;
-using Ecom.Storage.Audit;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -71,18 +70,9 @@ internal sealed class CustomerExportStore(NpgsqlDataSource database)
 
     public async Task<CustomerExport?> ExportAsync(DataSubject subject, CancellationToken cancellation)
     {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        var merged = await MergedCustomers.FindAsync(connection, [subject.Id], cancellation);
-        subject = subject with { Id = merged.GetValueOrDefault(subject.Id, subject.Id) };
-        var export = JsonSerializer.Deserialize<CustomerExport>(
-            await connection.QuerySingleAsync<string>(_sql, subject, cancellation), JsonSerializerOptions.Web);
-        if (export is (_, [], [], [], [], [], [], [], [], null))
-        {
-            return null;
-        }
-
-        await connection.AuditAsync($"customer:{subject.Id}", null, null, cancellation);
-        return export;
+        var json = await database.ExecuteScalarAsync<string>(_sql, subject, cancellation);
+        var export = JsonSerializer.Deserialize<CustomerExport>(json!, JsonSerializerOptions.Web);
+        return export is (_, [], [], [], [], [], [], [], [], null) ? null : export;
     }
 
     // A sign-in on a shared browser can have moved a guest's rows to that customer. They still name their browser.

@@ -14,11 +14,11 @@ namespace Ecom.Storage.Customers;
 public interface ICustomerExportStore<TExport>
     where TExport : class
 {
-    /// <summary>Returns the data and records the export in the audit log, or returns null if there is none.</summary>
+    /// <summary>Returns the data under a customer's current id, or null if there is none.</summary>
     Task<TExport?> ExportAsync(DataSubject subject, CancellationToken cancellation);
 }
 
-/// <summary>The endpoint that exports the data stored about a customer.</summary>
+/// <summary>Exports the data stored about a customer, and records who did so in the audit log.</summary>
 public static class CustomerExportEndpoints
 {
     /// <summary>Maps the endpoint, with a summary for the API reference.</summary>
@@ -35,8 +35,16 @@ public static class CustomerExportEndpoints
     private static async Task<Results<Ok<TExport>, ProblemHttpResult>> ExportCustomer<TStore, TExport>(
         string customerId, [AsParameters] DataSubjectQuery query, TStore exports, CancellationToken cancellation)
         where TStore : ICustomerExportStore<TExport>
-        where TExport : class =>
-        await exports.ExportAsync(await query.ReadAsync(customerId, cancellation), cancellation) is { } export
-            ? TypedResults.Ok(export)
-            : ApiErrors.NotFound("No data is stored about this customer");
+        where TExport : class
+    {
+        var subject = await query.ReadAsync(customerId, cancellation);
+        if (await exports.ExportAsync(subject, cancellation) is not { } export)
+        {
+            return ApiErrors.NotFound("No data is stored about this customer");
+        }
+
+        await using var connection = await query.Database.OpenConnectionAsync(cancellation);
+        await connection.AuditAsync($"customer:{subject.Id}", null, null, cancellation);
+        return TypedResults.Ok(export);
+    }
 }

@@ -43,12 +43,15 @@ internal sealed class DataSubjectQuery
     {
         const string IsShared = "select count(distinct customer_id) > 1 from sign_ins where anonymous_id = @id";
 
+        await using var connection = await Database.OpenConnectionAsync(cancellation);
+        var current = await MergedCustomers.ResolveAsync(connection, id, cancellation);
+
         // The id of a shared browser names nobody without a period.
         var from = From?.ToUniversalTime() ?? DateTimeOffset.MinValue;
         var until = Until?.ToUniversalTime()
-            ?? (await Database.ExecuteScalarAsync<bool>(IsShared, new { id }, cancellation)
+            ?? (await connection.ExecuteScalarAsync<bool>(IsShared, new { id }, cancellation)
                 ? from
                 : DateTimeOffset.MaxValue);
-        return new DataSubject(id, from, until < from ? from : until) { AnonymousIds = AnonymousIds ?? [] };
+        return new DataSubject(current, from, until < from ? from : until) { AnonymousIds = AnonymousIds ?? [] };
     }
 }
