@@ -86,7 +86,6 @@ internal static class Composition
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.AddServiceClient<SegmentClient>("Profiling");
         builder.Services.AddSingleton<LogFillStore>().AddHostedService<LogFillJob>();
-        builder.Services.AddSingleton<SalesChannelFillStore>().AddHostedService<SalesChannelFillJob>();
         builder.Services.AddKeyedSingleton<IConversion, OrderEntryConversion>(OrderEntryConversion.Name);
         builder.Services.AddHealthChecks().AddCheck<LogFillCheck>("rebuild", tags: ["ready"]);
     }

@@ -43,7 +43,7 @@ internal static class Composition
                 $"Forecasting: Holidays must be empty or one of {string.Join(", ", PublicHolidays.Countries)}.");
 
         builder.Services.AddSingleton<SalesStore>();
-        builder.Services.AddSingleton<ReturnStore>().AddHostedService<ReturnFillJob>();
+        builder.Services.AddSingleton<ReturnStore>();
         builder.Services.AddSingleton<ReturnHistoryReader>().AddSingleton<ReturnEstimateStore>();
         builder.Services.AddHostedService<ReturnJob>();
         builder.AddServiceClient<MessageLog>("Ingestion");
@@ -75,7 +75,6 @@ internal static class Composition
         builder.Services.AddSingleton<FixedMethodStore>();
         builder.Services.AddSingleton<DemandForecaster>();
         builder.Services.AddSingleton<AssortmentForecaster>().AddSingleton<AssortmentStore>();
-        builder.Services.AddSingleton<ProductWriter>();
         builder.Services.AddSingleton<BundleStore>().AddSingleton<LaunchStore>().AddSingleton<GroupReader>();
         builder.Services.AddSingleton<DemandReader>();
         builder.Services.AddSingleton<ShopModel>();

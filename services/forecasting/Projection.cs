@@ -13,7 +13,7 @@ internal sealed class Projection(ProductWriter products, SalesStore sales, Retur
 {
     public Task ApplyAsync(InboxEntry entry, object message, CancellationToken cancellation) => message switch
     {
-        ProductChanged product => products.WriteAsync(product, cancellation),
+        ProductChanged product => products.SaveAsync(product, cancellation),
         OrderRefunded refund => returns.SaveAsync(OrderReturns.From(refund), cancellation),
         OrderChanged change => Task.WhenAll(
             sales.SaveAsync(change, cancellation), returns.SaveAsync(OrderReturns.From(change), cancellation)),

@@ -110,9 +110,8 @@ internal static class Composition
     private static void AddEvents(WebApplicationBuilder builder)
     {
         builder.AddServiceClient<MessageLog>("Ingestion");
-        builder.Services.AddSingleton<EventStore>().AddSingleton<ProductStore>();
+        builder.Services.AddSingleton<EventStore>();
         builder.Services.AddSingleton<EventBacklog>().AddSingleton<EventClockStore>();
-        builder.Services.AddSingleton<LogFillStore>().AddHostedService<LogFillJob>();
     }
 
     private static void AddStores(WebApplicationBuilder builder)

@@ -106,8 +106,6 @@ internal static class Composition
         builder.Services.AddSingleton<SampleCustomerStore>().AddSingleton<PreviewedVisitors>();
         builder.Services.AddSingleton<BrowserLinkStore>();
         builder.Services.AddSingleton<SharedBrowserErasureStore>();
-        builder.Services.AddSingleton<CatalogueStore>();
-        builder.Services.AddSingleton<ProductFillStore>().AddHostedService<ProductFillJob>();
         builder.Services.AddSingleton<PopularityStore>();
         builder.Services.AddSingleton<SegmentStore>();
         builder.Services.AddSingleton<BasketStore>();

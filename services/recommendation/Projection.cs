@@ -22,7 +22,7 @@ internal sealed class Projection(
 {
     public Task ApplyAsync(InboxEntry entry, object message, CancellationToken cancellation) => message switch
     {
-        ProductChanged product => catalogue.UpsertAsync(product, cancellation),
+        ProductChanged product => catalogue.SaveAsync(product, cancellation),
         InteractionsRecorded seen => interactions.RecordAsync(entry, seen, cancellation),
         CustomEventsRecorded own => wishlists.RecordAsync(entry, own, cancellation),
         OrderPlaced order => orders.RecordAsync(entry, order, cancellation),

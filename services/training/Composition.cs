@@ -8,7 +8,6 @@ using Ecom.Storage.Restores;
 using Ecom.Storage.Retention;
 using Ecom.Training.Data;
 using Ecom.Training.Drift;
-using Ecom.Training.Migrations;
 using Ecom.Training.Models;
 using Ecom.Training.Monitoring;
 using Ecom.Training.Products;
@@ -38,7 +37,6 @@ internal static class Composition
         builder.Services.AddOptions<StorageOptions>().BindSettings(StorageOptions.Section);
         builder.Services.AddSingleton<RunStore>().AddSingleton<AutomaticAuditWriter>();
         builder.Services.AddSingleton<QualityStore>();
-        builder.Services.AddSingleton<CatalogueStore>().AddHostedService<ProductFillJob>();
         builder.AddServiceClient<MessageLog>("Ingestion");
         builder.Services.AddSingleton<ArtefactFolder>().AddSingleton<ArtefactStore>().AddHosted<ArtefactJob>();
         builder.Services.AddSingleton<IRestoreStep, ArtefactStore>().AddSingleton<IRestoreStep, ChampionStore>();

@@ -10,6 +10,6 @@ internal sealed class Projection(CatalogueStore catalogue)
 {
     public Task ApplyAsync(InboxEntry entry, object message, CancellationToken cancellation) =>
         message is ProductChanged { IsStockOnly: false } product
-            ? catalogue.UpsertAsync(product, cancellation)
+            ? catalogue.SaveAsync(product, cancellation)
             : Task.CompletedTask;
 }

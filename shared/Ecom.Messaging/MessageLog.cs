@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Contracts;
 using MassTransit.Serialization;
 
 namespace Ecom.Messaging;
@@ -88,6 +89,7 @@ public sealed record LogMessage
     public string Name => Type[(Type.LastIndexOf('.') + 1)..];
 
     /// <summary>Deserializes the message with the same options as the bus.</summary>
-    public T As<T>() => Body.Deserialize<T>(SystemTextJsonMessageSerializer.Options)
-        ?? throw new InvalidOperationException($"Message {MessageId} of the log is empty.");
+    /// <returns>A record of Ecom.Contracts.</returns>
+    public object Read() => Body.Deserialize(
+        typeof(Money).Assembly.GetType(Type, throwOnError: true)!, SystemTextJsonMessageSerializer.Options)!;
 }

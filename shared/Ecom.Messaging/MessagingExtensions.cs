@@ -5,6 +5,7 @@ using Ecom.Hosting.Jobs;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging.Erasures;
 using Ecom.Messaging.Failures;
+using Ecom.Messaging.Fills;
 using Ecom.Messaging.Pages;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Jobs;
@@ -46,6 +47,12 @@ public static class MessagingExtensions
         if (Find<IErasureStore>(consumers) is [var store])
         {
             AddErasures(builder.Services, store);
+        }
+
+        foreach (var fill in Find<IFill>(consumers))
+        {
+            builder.Services.AddSingleton(fill).AddSingleton(provider => (IFill)provider.GetRequiredService(fill));
+            builder.Services.AddHostedService<FillJob>();
         }
 
         builder.Services.AddOptions<MessagingOptions>().BindSettings(MessagingOptions.Section);

@@ -1,38 +1,32 @@
 using Ecom.Analytics.Sales;
 using Ecom.Contracts.Orders;
 using Ecom.Messaging;
+using Ecom.Messaging.Fills;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Analytics.Migrations;
 
-/// <summary>Adds sales channels to stored orders, and tracks the progress in <c>sales_channel_fill</c>.</summary>
+/// <summary>Adds sales channels to the orders that earlier releases stored.</summary>
 /// <remarks>It changes nothing else, because writing an order again would lose a visit that has expired.</remarks>
-internal sealed class SalesChannelFillStore(NpgsqlDataSource database)
+internal sealed class SalesChannelFillStore(NpgsqlDataSource database) : IFill
 {
-    /// <summary>Returns whether the fill is unfinished, and the cursor of its next page.</summary>
-    public async Task<(bool IsOpen, string? Cursor)> ReadAsync(CancellationToken cancellation) =>
-        await database.QueryAsync<string?>("table sales_channel_fill", null, cancellation) is [var cursor]
-            ? (true, cursor)
-            : (false, null);
+    public string Name => "sales-channels";
 
-    public async Task SaveAsync(LogPage page, CancellationToken cancellation)
+    public IAsyncEnumerable<LogPage> ReadAsync(MessageLog log, string? cursor, CancellationToken cancellation) =>
+        log.ReadEventsAsync(cursor, cancellation, $"limit=2000&kinds={nameof(OrderPlaced)},{nameof(OrderChanged)}");
+
+    public async Task FillAsync(object[] messages, CancellationToken cancellation)
     {
         await using var connection = await database.OpenTransactionAsync(cancellation);
         await ErasureLock.TakeAsync(connection, cancellation);
-        await WriteAsync(connection, page.Messages.Select(Parse).ToLookup(one => one.Order?.OrderId), cancellation);
-        await connection.ExecuteAsync(
-            page.CaughtUp ? "delete from sales_channel_fill" : "update sales_channel_fill set cursor = @Next",
-            new { page.Next },
-            cancellation);
+        await WriteAsync(connection, messages.Select(GetVersion).ToLookup(one => one.Order?.OrderId), cancellation);
         await connection.CommitAsync(cancellation);
     }
 
-    private static (int Version, OrderPlaced? Order) Parse(LogMessage message) =>
-        message.Name == nameof(OrderChanged) && message.As<OrderChanged>() is var change
-            ? (change.Version, change.Current.Order)
-            : (0, message.As<OrderPlaced>());
+    private static (int Version, OrderPlaced? Order) GetVersion(object message) =>
+        message is OrderChanged change ? (change.Version, change.Current.Order) : (0, (OrderPlaced)message);
 
     private static async Task WriteAsync(
         NpgsqlConnection connection,

@@ -1,5 +1,6 @@
 using Ecom.Analytics.Tables;
 using Ecom.Contracts.Catalogue;
+using Ecom.Messaging.Catalogue;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
@@ -65,22 +66,22 @@ internal static class ProductWriter
         return connection.QueryAsync<VersionRange>(Sql, new { ids, versions }, cancellation);
     }
 
-    private static void AddProducts(NpgsqlBatch batch, ProductChanged[] products) => batch.Add(
-        """
-        insert into products (product_id, version, name, category, brand, group_id, group_name)
-        select * from unnest($1, $2, $3, $4, $5, $6, $7)
-        on conflict (product_id) do update
-        set version = excluded.version, name = excluded.name, category = excluded.category, brand = excluded.brand,
-            group_id = excluded.group_id, group_name = excluded.group_name
-        where products.version < excluded.version
-        """,
-        products.Column(product => product.ProductId),
-        products.Column(product => product.Version),
-        products.Column(product => product.Name),
-        products.Column(product => product.Category ?? ""),
-        products.Column(product => product.Brand ?? ""),
-        products.Column(product => product.Group ?? product.ProductId),
-        products.Column(product => product.Group is null ? product.Name : product.GroupName ?? product.Group));
+    private static void AddProducts(NpgsqlBatch batch, ProductChanged[] products)
+    {
+        var (sql, rows) = ProductTable.Upsert(
+            products.Select(product => new
+            {
+                product.ProductId,
+                product.Version,
+                product.Name,
+                Category = product.Category ?? "",
+                Brand = product.Brand ?? "",
+                GroupId = product.Group ?? product.ProductId,
+                GroupName = product.Group is null ? product.Name : product.GroupName ?? product.Group,
+            }),
+            parameter: "$1");
+        batch.Add(sql, new NpgsqlParameter<string> { TypedValue = rows });
+    }
 
     private static void AddHistory(NpgsqlBatch batch, VersionRange[] removed, VersionRange[] added)
     {

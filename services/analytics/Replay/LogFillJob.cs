@@ -113,22 +113,11 @@ internal sealed partial class LogFillJob(
         }
     }
 
-    private static Message? Parse(LogMessage message)
-    {
-        object? body = message.Name switch
-        {
-            nameof(InteractionsRecorded) => message.As<InteractionsRecorded>(),
-            nameof(OrderPlaced) => message.As<OrderPlaced>(),
-            nameof(OrderChanged) => message.As<OrderChanged>(),
-            nameof(OrderCancelled) => message.As<OrderCancelled>(),
-            nameof(OrderRefunded) => message.As<OrderRefunded>(),
-            nameof(ProductChanged) => message.As<ProductChanged>(),
-            nameof(CustomerIdentified) => message.As<CustomerIdentified>(),
-            _ => null,
-        };
-        var queue = QueueNames.GetConsumer(Service, message.Name);
-        return body is null ? null : new Message(new InboxEntry(queue, message.MessageId), body);
-    }
+    private static Message? Parse(LogMessage message) =>
+        message.Read() is var body and (InteractionsRecorded or OrderPlaced or OrderChanged or OrderCancelled
+            or OrderRefunded or ProductChanged or CustomerIdentified)
+            ? new Message(new InboxEntry(QueueNames.GetConsumer(Service, message.Name), message.MessageId), body)
+            : null;
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Finished reading {Messages} messages from the event log")]
     private partial void LogDone(long messages);

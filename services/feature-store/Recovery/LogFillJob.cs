@@ -55,9 +55,7 @@ internal sealed partial class LogFillJob(
             await Parallel.ForEachAsync(
                 page.Messages,
                 new ParallelOptions { MaxDegreeOfParallelism = MaxConcurrency, CancellationToken = cancellation },
-                async (message, token) => await (message.Name == nameof(OrderChanged)
-                    ? changes.RecordAsync(message.As<OrderChanged>(), token)
-                    : RecordAsync(recorder, message, token)));
+                async (message, token) => await RecordAsync(recorder, changes, message, token));
             if (page.CaughtUp)
             {
                 // A rebuild that finished just as this fill started has activated a generation without the fill's data.
@@ -69,21 +67,22 @@ internal sealed partial class LogFillJob(
         }
     }
 
-    private Task RecordAsync(EventWriter recorder, LogMessage message, CancellationToken cancellation)
+    private Task RecordAsync(
+        EventWriter recorder, OrderChangeWriter changes, LogMessage message, CancellationToken cancellation)
     {
         var entry = new InboxEntry(QueueNames.GetConsumer(identity.Name, message.Name), message.MessageId);
-        return message.Name switch
+        return message.Read() switch
         {
-            nameof(InteractionsRecorded) => Record(ShopEvents.From(message.As<InteractionsRecorded>())),
-            nameof(CustomEventsRecorded) => Record(ShopEvents.From(message.As<CustomEventsRecorded>())),
-            nameof(OrderPlaced) => Record(ShopEvents.From(message.As<OrderPlaced>())),
-            nameof(OrderCancelled) => Record(ShopEvents.From(message.As<OrderCancelled>())),
-            nameof(OrderRefunded) => Record(ShopEvents.From(message.As<OrderRefunded>())),
-            nameof(ProductChanged) => Record(ShopEvents.From(message.As<ProductChanged>())),
-            nameof(CustomerIdentified) => Identify(message.As<CustomerIdentified>()),
-            nameof(PaymentAttempted) =>
-                recorder.RecordPaymentAsync(entry, message.As<PaymentAttempted>(), cancellation),
-            nameof(PaymentDisputed) => recorder.RecordDisputeAsync(entry, message.As<PaymentDisputed>(), cancellation),
+            InteractionsRecorded seen => Record(ShopEvents.From(seen)),
+            CustomEventsRecorded own => Record(ShopEvents.From(own)),
+            OrderPlaced order => Record(ShopEvents.From(order)),
+            OrderChanged change => changes.RecordAsync(change, cancellation),
+            OrderCancelled cancelled => Record(ShopEvents.From(cancelled)),
+            OrderRefunded refund => Record(ShopEvents.From(refund)),
+            ProductChanged product => Record(ShopEvents.From(product)),
+            CustomerIdentified identified => Identify(identified),
+            PaymentAttempted payment => recorder.RecordPaymentAsync(entry, payment, cancellation),
+            PaymentDisputed dispute => recorder.RecordDisputeAsync(entry, dispute, cancellation),
             _ => throw new InvalidOperationException(
                 $"Ingestion's log contains an unknown message, {message.Type}."),
         };

@@ -59,18 +59,4 @@ internal sealed class ReturnStore
                 rows = JsonRows.Serialize(messages.SelectMany(one => one.GetRows())),
             },
             cancellation);
-
-    /// <summary>Returns how far ingestion's log has been read, or null if no reading is due.</summary>
-    public Task<ReturnFill?> FindFillAsync(CancellationToken cancellation) =>
-        _database.QuerySingleOrDefaultAsync<ReturnFill>(
-            "select fill_cursor as cursor from return_state where fill_passes > 0", null, cancellation);
-
-    public Task SaveFillAsync(string? cursor, bool isDone, CancellationToken cancellation) =>
-        _database.ExecuteAsync(
-            "update return_state set fill_passes = @passes, fill_cursor = @cursor",
-            new { passes = isDone ? 0 : 1, cursor },
-            cancellation);
 }
-
-/// <summary>The position in ingestion's log, which is null at its start.</summary>
-internal sealed record ReturnFill(string? Cursor);

@@ -120,30 +120,16 @@ internal sealed class StateRebuild(
     }
 
     // Uses the same deduplication ids as the consumers.
-    private static ReceivedMessage Read(LogMessage message)
+    private static ReceivedMessage Read(LogMessage message) => message.Read() switch
     {
-        switch (message.Name)
-        {
-            case nameof(InteractionsRecorded):
-                return new(message.MessageId, ShopEvents.From(message.As<InteractionsRecorded>()));
-            case nameof(CustomEventsRecorded):
-                return new(message.MessageId, ShopEvents.From(message.As<CustomEventsRecorded>()));
-            case nameof(OrderPlaced):
-                var placed = message.As<OrderPlaced>();
-                return new(placed.EventId, TrustedEvents.From(placed));
-            case nameof(OrderChanged):
-                var changed = message.As<OrderChanged>();
-                return new(changed.EventId, TrustedEvents.From(changed));
-            case nameof(OrderRefunded):
-                var refunded = message.As<OrderRefunded>();
-                return new(refunded.EventId, ShopEvents.From(refunded));
-            case nameof(CustomerIdentified):
-                var identified = message.As<CustomerIdentified>();
-                return new(identified.EventId, TrustedEvents.From(identified));
-            default:
-                return new(message.MessageId, []);
-        }
-    }
+        InteractionsRecorded seen => new(message.MessageId, ShopEvents.From(seen)),
+        CustomEventsRecorded own => new(message.MessageId, ShopEvents.From(own)),
+        OrderPlaced placed => new(placed.EventId, TrustedEvents.From(placed)),
+        OrderChanged changed => new(changed.EventId, TrustedEvents.From(changed)),
+        OrderRefunded refunded => new(refunded.EventId, ShopEvents.From(refunded)),
+        CustomerIdentified identified => new(identified.EventId, TrustedEvents.From(identified)),
+        _ => new(message.MessageId, []),
+    };
 
     // A batch of payments or a page of the log, with the position after it.
     private sealed record Step(RebuildPosition Reached, string[] PaymentIds, LogPage? Page);

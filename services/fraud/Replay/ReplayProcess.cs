@@ -1,8 +1,5 @@
 using System.Text.Json;
 using Ecom.Algorithms.Fraud;
-using Ecom.Contracts.Behaviour;
-using Ecom.Contracts.Orders;
-using Ecom.Contracts.Payments;
 using Ecom.Fraud.Rules;
 using Ecom.Hosting.Settings;
 using Ecom.Messaging;
@@ -58,7 +55,7 @@ internal static class ReplayProcess
             var message = JsonSerializer.Deserialize<LogMessage>(line, JsonSerializerOptions.Web)!;
             if (message.Name != nameof(ReplayedCheckout))
             {
-                replay.Process(Read(message));
+                replay.Process(message.Read());
             }
             else if (Decide(replay, message.Body.Deserialize<ReplayedCheckout>(JsonSerializerOptions.Web)!) is { } made)
             {
@@ -80,16 +77,6 @@ internal static class ReplayProcess
         var result = replay.Decide(payment, checkout.Bank, checkout.BankAfterStepUp);
         return ReplayedDecision.From(payment.PaymentId, result);
     }
-
-    private static object Read(LogMessage message) => message.Name switch
-    {
-        nameof(PaymentDisputed) => message.As<PaymentDisputed>(),
-        nameof(OrderPlaced) => message.As<OrderPlaced>(),
-        nameof(OrderChanged) => message.As<OrderChanged>(),
-        nameof(OrderRefunded) => message.As<OrderRefunded>(),
-        nameof(InteractionsRecorded) => message.As<InteractionsRecorded>(),
-        _ => throw new InvalidDataException($"A replay cannot read the message type {message.Type}."),
-    };
 
     private static FraudModel? Read(string? file)
     {

@@ -9,7 +9,7 @@ namespace Ecom.Profiling.Conditions;
 /// <summary>Warns of events, properties and products in a condition that the shop has never sent.</summary>
 internal static class EventNoteReader
 {
-    private const string IsReadingLog = "select exists (select from log_fill where stage in ('products', 'events'))";
+    private const string IsReadingLog = "select exists (select from pending_fills where name = 'events')";
 
     private const int MaxChecks = 20;
     private const int RecentEvents = 10_000;

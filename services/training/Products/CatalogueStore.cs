@@ -1,6 +1,6 @@
-using System.Text;
+using System.Text.Json;
 using Ecom.Contracts.Catalogue;
-using Ecom.Messaging;
+using Ecom.Messaging.Catalogue;
 using Ecom.Recommendation.Products;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -10,37 +10,8 @@ namespace Ecom.Training.Products;
 /// <summary>
 /// Stores product attributes in the table <c>products</c>, so that models can recommend products without interactions.
 /// </summary>
-internal sealed class CatalogueStore(NpgsqlDataSource database)
+internal sealed class CatalogueStore(NpgsqlDataSource database) : CatalogueWriter
 {
-    private const string Upsert = """
-        insert into products (
-            product_id, version, name, brand, category, price, active, group_id, group_name, currency,
-            other_categories, attributes, details, description_terms, content_version, listed, listing_version)
-        select product_id, version, name, brand, category, price, active, group_id, group_name, currency,
-            other_categories, attributes, details::json, description_terms, version, listed, version
-        from json_to_recordset(@rows::json) as sent (
-            product_id text, version bigint, name text, brand text, category text, price bigint, active boolean,
-            group_id text, group_name text, currency text, other_categories text[], attributes text[], details text,
-            description_terms int[], listed boolean)
-        order by product_id
-        on conflict (product_id) do update
-        set version = excluded.version, name = excluded.name, brand = excluded.brand, category = excluded.category,
-            price = excluded.price, active = excluded.active, group_id = excluded.group_id,
-            group_name = excluded.group_name, currency = excluded.currency,
-            other_categories = excluded.other_categories, attributes = excluded.attributes, details = excluded.details,
-            description_terms = excluded.description_terms, content_version = excluded.version,
-            listed = excluded.listed, listing_version = excluded.version
-        where products.version <= excluded.version
-            and least(products.content_version, products.listing_version) < excluded.version
-        """;
-
-    private readonly MessageBatcher<ProductChanged> _batches = UpsertBatches.Create<ProductChanged>(
-        product => product.ProductId, (products, cancellation) => WriteAsync(database, products, cancellation));
-
-    /// <summary>Stores a product together with others that arrive at the same time.</summary>
-    public Task UpsertAsync(ProductChanged product, CancellationToken cancellation) =>
-        _batches.WriteAsync(product, cancellation);
-
     /// <summary>Every product, by id.</summary>
     public async Task<IReadOnlyList<CatalogueProduct>> ListAsync(CancellationToken cancellation)
     {
@@ -54,10 +25,9 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
         return await database.QueryAsync<CatalogueProduct>(Sql, null, cancellation);
     }
 
-    private static Task WriteAsync(
-        NpgsqlDataSource database, IReadOnlyList<ProductChanged> products, CancellationToken cancellation)
+    protected override Task WriteAsync(IReadOnlyList<ProductChanged> products, CancellationToken cancellation)
     {
-        var rows = JsonRows.Serialize(products.Select(CatalogueProduct.From).Select(entry => new
+        var (sql, rows) = ProductTable.Upsert(products.Select(CatalogueProduct.From).Select(entry => new
         {
             entry.ProductId,
             entry.Version,
@@ -72,9 +42,9 @@ internal sealed class CatalogueStore(NpgsqlDataSource database)
             entry.Currency,
             entry.OtherCategories,
             entry.Attributes,
-            Details = Encoding.UTF8.GetString(entry.Details!),
+            Details = JsonElement.Parse(entry.Details),
             entry.DescriptionTerms,
         }));
-        return database.ExecuteAsync(Upsert, new { rows }, cancellation);
+        return database.ExecuteAsync(sql, new { rows }, cancellation);
     }
 }

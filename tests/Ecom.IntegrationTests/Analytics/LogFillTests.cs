@@ -83,9 +83,9 @@ public sealed class LogFillTests(Backends backends, IngestionFixture ingestion)
         await QueryAsync("""
             update sales set sales_channel = '';
             update orders set ledger = ledger::jsonb #- '{Order,SalesChannel}';
-            insert into sales_channel_fill default values
+            insert into pending_fills select 'sales-channels'
             """);
-        await Eventually.ReadAsync(() => QueryAsync("select 'open' from sales_channel_fill"), row => row is null);
+        await Eventually.ReadAsync(() => QueryAsync("select 'open' from pending_fills"), row => row is null);
         Assert.Equal("web web web pos web 4", await QueryAsync(Channels));
         Assert.Equal("5 4000 400 11 501 2101", await QueryAsync(Totals));
     }

@@ -1,9 +1,10 @@
-using Ecom.Forecasting.Migrations;
-using Ecom.Forecasting.Sales;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.IntegrationTests.Orders;
+using Ecom.Messaging.Fills;
+using Ecom.Storage.Postgres;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
 using Xunit;
 
 namespace Ecom.IntegrationTests.Forecasting;
@@ -21,11 +22,12 @@ public sealed class ReturnFillTests(IngestionFixture ingestion) : IClassFixture<
         await using var shop = await RunningForecasting.StartAsync(
             ("Services:Ingestion", $"{ingestion.Service.Address}"));
 
-        await shop.Service.Services.GetRequiredService<ReturnStore>().SaveFillAsync(null, isDone: false, default);
+        await shop.Service.Services.GetRequiredService<NpgsqlDataSource>()
+            .ExecuteAsync("insert into pending_fills select 'returns'", null, default);
         await Eventually.BeTrueAsync(async () =>
         {
-            await JobCycle.RunAsync<ReturnFillJob>(shop.Service);
-            return await shop.CountAsync("return_state where fill_passes = 0") == 1;
+            await JobCycle.RunAsync<FillJob>(shop.Service);
+            return await shop.CountAsync("pending_fills") == 0;
         });
 
         Assert.Equal(1, await shop.CountAsync("return_lines"));

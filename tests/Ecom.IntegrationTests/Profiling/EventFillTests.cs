@@ -25,7 +25,7 @@ public sealed class EventFillTests(Backends backends) : EventConditionFixture(ba
     {
         var both = Acts(Act("ann", ProductAdded, Ago(80), "tea"));
         await SendAsync(Consenting("ann"), Erased("eve", Ago(0)), both);
-        await Eventually.BeTrueAsync(async () => await CountAsync("log_fill where cursor = '1'") == 1);
+        await Eventually.BeTrueAsync(async () => await CountAsync("pending_fills where cursor = '1'") == 1);
         Assert.Contains("still being read", (await PreviewAsync("cart_items > 0")).ToString());
 
         var change = new OrderChanged
@@ -44,7 +44,7 @@ public sealed class EventFillTests(Backends backends) : EventConditionFixture(ba
             _pages.Clear();
             _pages["1"] = Page("2", true, both, change, Acts(Act("eve", ProductAdded, Ago(70), "tea")), queued);
         });
-        await Eventually.BeTrueAsync(async () => await CountAsync("log_fill") == 0);
+        await Eventually.BeTrueAsync(async () => await CountAsync("pending_fills") == 0);
         await SettleAsync();
         Assert.Equal("ann", await MatchAsync("""
             count_cart(category == "Gifts") == 3 and cart_value == 900 and orders == 1

@@ -24,7 +24,7 @@ public sealed class EventTotalTests(Backends backends) : EventConditionFixture(b
     [Fact]
     public async Task Counts_interests_and_visits_outlive_the_events_until_an_erasure()
     {
-        await Eventually.BeTrueAsync(async () => await CountAsync("log_fill") == 0);
+        await Eventually.BeTrueAsync(async () => await CountAsync("pending_fills") == 0);
         Assert.Equal(1, await CountAsync("products where url = 'https://shop.example/tea'"));
         await SendAsync(Consenting("ann", "b-1"));
         await SaveAsync("""events_90d("Product Viewed") == 7""");

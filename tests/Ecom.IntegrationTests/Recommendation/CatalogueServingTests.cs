@@ -98,7 +98,7 @@ public sealed class CatalogueServingTests(CatalogueServingTests.Shop shop) : ICl
         var store = shop.Host.Service.Services.GetRequiredService<CatalogueStore>();
         var now = new DateTime(2025, 6, 1, 0, 0, 0, DateTimeKind.Utc);
         string[] ids = ["next", "sold"];
-        await Task.WhenAll(ids.Select(id => store.UpsertAsync(Product(id, stock: 0), default)));
+        await Task.WhenAll(ids.Select(id => store.SaveAsync(Product(id, stock: 0), default)));
         await using var connection = await shop.Host.ConnectAsync();
         await connection.ExecuteAsync($"""
             update products set active = false where product_id in ('next', 'sold');
@@ -106,7 +106,7 @@ public sealed class CatalogueServingTests(CatalogueServingTests.Shop shop) : ICl
             {await migration.ReadToEndAsync()}
             """);
 
-        await store.UpsertAsync(Product("next", stock: 0) with { Version = 2, ChangedAt = now }, default);
+        await store.SaveAsync(Product("next", stock: 0) with { Version = 2, ChangedAt = now }, default);
 
         Assert.Equal(
             [now, DateTime.UnixEpoch],

@@ -6,6 +6,7 @@ using Ecom.Contracts.Models;
 using Ecom.Contracts.Orders;
 using Ecom.IntegrationTests.Ingestion;
 using Ecom.IntegrationTests.Training;
+using Ecom.Messaging.Fills;
 using Ecom.Recommendation.Lists;
 using Ecom.Recommendation.Lists.BuyAgain;
 using Ecom.Testing;
@@ -38,8 +39,9 @@ public sealed class FashionFixture : IAsyncLifetime
         await Training.ConsumedAsync();
 
         // This is how an upgrade finds the products.
-        await Training.ExecuteAsync("update products set group_id = null, content_version = 0");
-        await JobCycle.RunAsync<Ecom.Training.Migrations.ProductFillJob>(Training.Service);
+        await Training.ExecuteAsync(
+            "update products set group_id = null, version = version - 1; insert into pending_fills select 'catalogue'");
+        await JobCycle.RunAsync<FillJob>(Training.Service);
         Training.Interactions = PlantedTastes.ToBody(messages.SelectMany(ToLines));
         var training = Training.TrainAsync("blend", new { searchSeconds = 1 });
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Dapper;
-using Ecom.Recommendation.Migrations;
+using Ecom.Recommendation.Products;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit;
@@ -56,18 +56,21 @@ public sealed class ListingTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_change_that_an_earlier_release_consumed_is_read_again()
+    public async Task An_upgrade_reads_the_products_again_that_an_earlier_release_stored()
     {
         await _host.SendCatalogueAsync(Product("coat"), Product("cover"));
-        var store = _host.Service.Services.GetRequiredService<ProductFillStore>();
-        Assert.Null(await store.FindIncompleteAsync(default));
         await using var connection = await _host.ConnectAsync();
-        await connection.ExecuteAsync("update products set version = 2 where product_id = 'cover'");
-        Assert.NotNull(await store.FindIncompleteAsync(default));
+        await connection.ExecuteAsync($"""
+            create table installation as select false as lacks_product_details, false as lacks_descriptions;
+            alter table products add listing_version bigint not null default 1;
+            update products set version = 2 where product_id = 'cover';
+            {await ProductCardTests.ReadMigrationAsync("073_pending_fills.sql")}
+            """);
+        Assert.Equal(["catalogue"], await connection.QueryAsync<string>("select name from pending_fills"));
 
-        await store.FillAsync(Product("cover") with { Version = 2, Listed = false }, default);
+        await _host.Service.Services.GetRequiredService<CatalogueStore>().FillAsync(
+            [Product("coat") with { Listed = false }, Product("cover") with { Version = 2, Listed = false }], default);
 
         await _host.QueryAsync("placement=home", list => list.Products is ["coat"]);
-        Assert.Null(await store.FindIncompleteAsync(default));
     }
 }

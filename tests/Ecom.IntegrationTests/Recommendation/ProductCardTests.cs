@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Dapper;
 using Ecom.Contracts.Catalogue;
-using Ecom.Recommendation.Migrations;
 using Ecom.Recommendation.Products;
 using Ecom.Recommendation.Settings;
 using Microsoft.Extensions.DependencyInjection;
@@ -119,8 +118,7 @@ public sealed class ProductCardTests : IAsyncLifetime
     {
         await using var connection = await _host.ConnectAsync();
         await connection.ExecuteAsync($"""
-            alter table products drop group_name, drop details;
-            drop table installation;
+            alter table products drop group_name, drop details, add listing_version bigint not null default 1;
             update placements set settings = settings - 'strict';
             {await ReadMigrationAsync("045_product_cards.sql")}
             alter table installation add lacks_descriptions boolean not null default false;
@@ -133,8 +131,8 @@ public sealed class ProductCardTests : IAsyncLifetime
         Assert.Equal("short: shirt-m tie", await ListAsync("placement=own&category=Tops"));
         Assert.Equal("relaxed: cap hat shirt-m tie", await ListAsync("placement=chosen&category=Tops"));
         Assert.Equal("short: cap hat", await ListAsync("filter=brand != \"Acme\""));
-        Assert.NotNull(await Resolve<ProductFillStore>().FindIncompleteAsync(default));
-        await Resolve<ProductFillStore>().FillAsync(_shirt with { GroupName = "Filled" }, default);
+        await connection.ExecuteAsync(await ReadMigrationAsync("073_pending_fills.sql"));
+        await Resolve<CatalogueStore>().FillAsync([_shirt with { GroupName = "Filled" }], default);
         await _host.SettleAsync();
         Assert.Equal("Filled", (string?)(await GetAsync("filter=price == 4000"))["items"]![0]!["groupName"]);
     }
@@ -146,7 +144,7 @@ public sealed class ProductCardTests : IAsyncLifetime
     {
         await using var connection = await _host.ConnectAsync();
         await connection.ExecuteAsync(
-            "alter table installation add strict_by_default boolean; update rollout_settings set enabled = false");
+            "create table installation (strict_by_default boolean); update rollout_settings set enabled = false");
         if (isChosen)
         {
             using var saved = await _host.Ops.PutAsJsonAsync("/v1/rollouts/settings", new { enabled = false });
@@ -158,7 +156,7 @@ public sealed class ProductCardTests : IAsyncLifetime
         Assert.Equal(!isChosen, await connection.ExecuteScalarAsync<bool>("select enabled from rollout_settings"));
     }
 
-    private static async Task<string> ReadMigrationAsync(string ending)
+    internal static async Task<string> ReadMigrationAsync(string ending)
     {
         var assembly = typeof(CatalogueStore).Assembly;
         using var file = new StreamReader(assembly.GetManifestResourceStream(

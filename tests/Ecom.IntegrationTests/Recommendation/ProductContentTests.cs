@@ -4,7 +4,6 @@ using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Catalogue;
 using Ecom.Contracts.Orders;
 using Ecom.Recommendation.Lists.Content;
-using Ecom.Recommendation.Migrations;
 using Ecom.Recommendation.Products;
 using Ecom.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -115,19 +114,16 @@ public sealed class ProductContentTests : IAsyncLifetime
         await SendAsync(lamp, Sent("fresh", 0), Sold("lamp", 90), Sold("fresh", 10));
         await using var connection = await _host.ConnectAsync();
         await connection.ExecuteAsync($"""
-            alter table products drop description_terms;
-            alter table installation drop lacks_descriptions;
+            alter table products drop description_terms, add listing_version bigint not null default 1;
+            create table installation as select false as lacks_product_details;
             drop table first_days;
             {ReadMigration("066_descriptions")}
             {ReadMigration("067_first_days")}
+            {ReadMigration("073_pending_fills")}
             """);
-        var store = Resolve<ProductFillStore>();
-        var began = Assert.NotNull(await store.FindIncompleteAsync(default));
 
-        await store.FillAsync(lamp, default);
-        await store.CompleteFillAsync(began, default);
+        await Resolve<CatalogueStore>().FillAsync([lamp], default);
 
-        Assert.Null(await store.FindIncompleteAsync(default));
         Assert.Equal(2, (await Resolve<CatalogueStore>().ReadAsync(["lamp"], default))[0].DescriptionTerms?.Length);
         await using var replica = await _host.StartReplicaAsync();
         await Eventually.BeTrueAsync(() =>

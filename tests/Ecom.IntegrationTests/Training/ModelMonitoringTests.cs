@@ -23,8 +23,8 @@ public sealed class ModelMonitoringTests(Backends backends) : IClassFixture<Back
     {
         await using var training = await TrainingFixture.StartAsync(backends, ("Training:RetrainPause", "00:00:00"));
         await training.ExecuteAsync("""
-            insert into products (product_id, version, content_version, name, active)
-            select 'p' || i, 1, 1, 'Tea', true from generate_series(0, 29) i
+            insert into products (product_id, version, name, active)
+            select 'p' || i, 1, 'Tea', true from generate_series(0, 29) i
             """);
         AddViews(training, "p", fromHoursAgo: 700, toHoursAgo: 2);
         await training.TrainAsync("popularity");

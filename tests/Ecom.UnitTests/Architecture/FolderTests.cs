@@ -44,7 +44,6 @@ public sealed class FolderTests
         ["Training"] =
         [
             "Deep", "Products", "Tasks", "Data", "DataChecks", "Trainers", "Drift", "Models", "Runs", "Monitoring",
-            "Migrations",
         ],
         ["Profiling"] =
         [

@@ -1,5 +1,8 @@
+using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.Ledger;
+using Ecom.Messaging;
+using Ecom.Messaging.Fills;
 using Ecom.Profiling.Behaviour;
 using Ecom.Profiling.Events;
 using Ecom.Storage.Postgres;
@@ -8,10 +11,11 @@ using Npgsql;
 namespace Ecom.Profiling.Migrations;
 
 /// <summary>
-/// Stores pages of ingestion's log together with the progress. It changes no totals, so a message that also arrives
-/// from the bus counts once.
+/// Stores the events and order details that earlier releases left out. It changes no totals, so a message that also
+/// arrives from the bus counts once.
 /// </summary>
-internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWriter history, TimeProvider clock)
+internal sealed class EventFillStore(NpgsqlDataSource database, CustomerHistoryWriter history, TimeProvider clock)
+    : IFill
 {
     // The marks are those of an import, so nothing is announced.
     private const string Mark = $"""
@@ -45,13 +49,16 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
         {Mark} where {EventStore.IsUsed}
         """;
 
-    /// <summary>Returns the progress, or null if there is nothing to read.</summary>
-    public Task<LogFill?> FindAsync(CancellationToken cancellation) =>
-        database.QuerySingleOrDefaultAsync<LogFill>("select stage, cursor from log_fill", null, cancellation);
+    public string Name => "events";
 
-    /// <summary>Stores the messages of a page and the progress after it, which is null at the end.</summary>
-    public async Task SaveAsync(object[] messages, LogFill? next, CancellationToken cancellation)
+    public IAsyncEnumerable<LogPage> ReadAsync(MessageLog log, string? cursor, CancellationToken cancellation) =>
+        log.ReadEventsAsync(cursor, cancellation);
+
+    public async Task FillAsync(object[] messages, CancellationToken cancellation)
     {
+        messages = Array.FindAll(
+            messages,
+            one => one is InteractionsRecorded or CustomEventsRecorded or OrderPlaced or OrderRefunded or OrderChanged);
         var mark = $"""
             touched as (
                 select customer_id, anonymous_id from added where {EventStore.IsUsed}
@@ -69,10 +76,6 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
             await batch.ExecuteNonQueryAsync(cancellation);
         }
 
-        await connection.ExecuteAsync(
-            next is null ? "delete from log_fill" : "update log_fill set stage = @Stage, cursor = @Cursor",
-            next,
-            cancellation);
         await connection.CommitAsync(cancellation);
     }
 
@@ -112,16 +115,4 @@ internal sealed class LogFillStore(NpgsqlDataSource database, CustomerHistoryWri
             },
             cancellation);
     }
-}
-
-/// <summary>The progress of reading ingestion's log.</summary>
-/// <param name="Stage">What is being read.</param>
-/// <param name="Cursor">The cursor of the next page, or null for the first.</param>
-internal sealed record LogFill(string Stage, string? Cursor)
-{
-    public const string Products = "products";
-    public const string Events = "events";
-
-    /// <summary>The products, with nothing to read after them.</summary>
-    public const string OnlyProducts = "only-products";
 }
