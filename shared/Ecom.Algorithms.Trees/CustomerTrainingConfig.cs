@@ -56,7 +56,6 @@ public sealed record CustomerTrainingConfig
     public CustomerModel Fit(
         IReadOnlyList<CustomerActivity> customers, long nowMs, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(customers);
         ArgumentOutOfRangeException.ThrowIfNotEqual(Days is >= 1 and <= 366, true, nameof(Days));
         long[] orders =
         [

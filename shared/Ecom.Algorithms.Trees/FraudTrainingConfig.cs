@@ -92,7 +92,6 @@ public sealed record FraudTrainingConfig
     /// <summary>Returns the range of payments whose labels have matured at a given time.</summary>
     public Range KnownAt(FraudTable table, long asOfMs)
     {
-        ArgumentNullException.ThrowIfNull(table);
         return ..table.FirstAt(asOfMs - (long)LabelMaturity.TotalMilliseconds);
     }
 
@@ -107,7 +106,6 @@ public sealed record FraudTrainingConfig
     public FraudModel Fit(
         FraudTable table, long asOfMs, Action<string>? report = null, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(table);
         var known = KnownAt(table, asOfMs);
         var until = known.End.Value;
         ValidateLabels("known", table.LabelsAt(known, asOfMs));

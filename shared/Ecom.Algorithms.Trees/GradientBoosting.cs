@@ -30,7 +30,6 @@ public static class GradientBoosting
         GradientBoostingOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(labels);
         if (!labels.Contains(true) || !labels.Contains(false))
         {
             throw new ArgumentException("Both classes must occur.", nameof(labels));
@@ -75,7 +74,6 @@ public static class GradientBoosting
         float[]? weights = null,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(amounts);
         if (!amounts.All(float.IsFinite))
         {
             throw new ArgumentException("Every amount must be finite.", nameof(amounts));
@@ -107,7 +105,6 @@ public static class GradientBoosting
     private static TreeEnsemble FitAveraged(
         GradientBoostingOptions options, Func<GradientBoostingOptions, TreeEnsemble> fit)
     {
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.Models);
         var seeds = Enumerable.Range(options.Seed, options.Models);
         return options.Models == 1
@@ -121,7 +118,6 @@ public static class GradientBoosting
         where TTransformer : ISingleFeaturePredictionTransformer<TModel>
         where TModel : class
     {
-        ArgumentNullException.ThrowIfNull(options);
         return new TOptions
         {
             LabelColumnName = label,

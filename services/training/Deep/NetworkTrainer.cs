@@ -38,8 +38,6 @@ internal sealed class NetworkTrainer(string? directory = null, Action<string>? o
     /// <inheritdoc/>
     public IRecommender Fit(MethodConfig config, TrainingSet data, int seed, CancellationToken cancellation)
     {
-        ArgumentNullException.ThrowIfNull(config);
-        ArgumentNullException.ThrowIfNull(data);
         var (patience, share) = config["patience"] > 0 ? ((int)config["patience"], 0.2) : (1, 0);
         NetworkOptions options = config.Kind switch
         {

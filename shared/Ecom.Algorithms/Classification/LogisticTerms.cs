@@ -23,7 +23,6 @@ public sealed class LogisticTerms : IMarginModel
     /// <exception cref="ArgumentException">A number is not finite, or a scale is negative.</exception>
     public LogisticTerms(double intercept, IReadOnlyList<LogisticTerm> terms)
     {
-        ArgumentNullException.ThrowIfNull(terms);
         ArgumentOutOfRangeException.ThrowIfZero(terms.Count, nameof(terms));
         if (!double.IsFinite(intercept) || !terms.All(term => term.IsValid))
         {
@@ -51,7 +50,6 @@ public sealed class LogisticTerms : IMarginModel
     public static LogisticTerms Fit(
         ReadOnlySpan<float> rows, int features, bool[] labels, double penalty = 1)
     {
-        ArgumentNullException.ThrowIfNull(labels);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(features);
         if (rows.Length != (long)features * labels.Length)
         {
@@ -114,7 +112,6 @@ public sealed class LogisticTerms : IMarginModel
     /// <summary>Writes the terms.</summary>
     public void Write(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_terms.Length);
         writer.Write(Intercept);
         foreach (var term in _terms)
@@ -131,7 +128,6 @@ public sealed class LogisticTerms : IMarginModel
     /// <exception cref="InvalidDataException">The data has a different format.</exception>
     public static LogisticTerms Read(BinaryReader reader)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var count = reader.ReadInt32();
         if (count is < 1 or > 100_000)
         {

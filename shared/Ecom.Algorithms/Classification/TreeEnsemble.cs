@@ -23,7 +23,6 @@ public sealed class TreeEnsemble : IMarginModel
     /// <exception cref="ArgumentException">A node has an invalid child index, feature index or value.</exception>
     public TreeEnsemble(int features, double start, IReadOnlyList<IReadOnlyList<TreeNode>> trees)
     {
-        ArgumentNullException.ThrowIfNull(trees);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(features);
         (Features, _start) = (features, start);
         BaseMargin = start;
@@ -52,7 +51,6 @@ public sealed class TreeEnsemble : IMarginModel
     /// <param name="models">At least one, all of the same features.</param>
     public static TreeEnsemble Average(IReadOnlyList<TreeEnsemble> models)
     {
-        ArgumentNullException.ThrowIfNull(models);
         return new TreeEnsemble(
             models[0].Features,
             models.Average(model => model._start),
@@ -129,7 +127,6 @@ public sealed class TreeEnsemble : IMarginModel
     /// <summary>Writes the trees.</summary>
     public void Write(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(Features);
         writer.Write(_start);
         writer.Write(_roots.Length);
@@ -153,7 +150,6 @@ public sealed class TreeEnsemble : IMarginModel
     /// <exception cref="InvalidDataException">The data has a different format.</exception>
     public static TreeEnsemble Read(BinaryReader reader)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var (features, start) = (reader.ReadInt32(), reader.ReadDouble());
         var (treeCount, nodeCount) = (reader.ReadInt32(), reader.ReadInt32());
         if (features < 1 || treeCount is < 0 or > 1_000_000 || nodeCount < treeCount || nodeCount > 100_000_000)

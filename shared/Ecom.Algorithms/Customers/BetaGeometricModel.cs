@@ -34,7 +34,6 @@ public sealed class BetaGeometricModel : ILifetimeModel
     public static BetaGeometricModel FromParameters(
         IReadOnlyDictionary<string, double> parameters, bool leavesAfterFirst)
     {
-        ArgumentNullException.ThrowIfNull(parameters);
         return new BetaGeometricModel(
             [parameters["r"], parameters["alpha"], parameters["a"], parameters["b"]], leavesAfterFirst ? 1 : 0,
             double.NaN);

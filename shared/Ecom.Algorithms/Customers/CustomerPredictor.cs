@@ -36,7 +36,6 @@ public sealed class CustomerPredictor(RepeatModel repeats, PurchaseModels? purch
     /// <param name="nowMs">The start of the curve, in Unix milliseconds. Later data is ignored.</param>
     public CustomerCurve? Predict(CustomerActivity past, long nowMs)
     {
-        ArgumentNullException.ThrowIfNull(past);
         if (!HasModel || OrderSummary.Create(past.Orders, nowMs) is not { } own)
         {
             return null;
@@ -62,7 +61,6 @@ public sealed class CustomerPredictor(RepeatModel repeats, PurchaseModels? purch
     /// <summary>Returns the purchase models' reasons, or none if the orders alone mostly decide the curve.</summary>
     public IReadOnlyList<CustomerReason> Explain(CustomerActivity past, long nowMs)
     {
-        ArgumentNullException.ThrowIfNull(past);
         return OrderSummary.Create(past.Orders, nowMs) is { } own && UsesPurchaseModels(past, own, nowMs)
             && (repeats.FitError is not null || own.Rhythm.Regularity < 0.5)
                 ? purchases?.Later.Score(past.Orders, past.Visits, nowMs)?.WhyBuys ?? []

@@ -76,7 +76,6 @@ public sealed record FirstOrderModel(IReadOnlyList<double> Weights)
     /// <summary>Returns the probabilities of a first order within 30 and 90 days.</summary>
     public (double Within30, double Within90) Predict(Prospect prospect, long nowMs)
     {
-        ArgumentNullException.ThrowIfNull(prospect);
         var visits = RecentVisits.From(prospect.Visits, nowMs);
         var first = InPeriod(0);
         return (first, 1 - ((1 - first) * (1 - InPeriod(1)) * (1 - InPeriod(2))));

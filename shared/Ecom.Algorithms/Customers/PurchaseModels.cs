@@ -13,7 +13,6 @@ public sealed record PurchaseModels(CustomerModel Soon, CustomerModel Later)
     /// <returns>Null before the first order.</returns>
     public PurchaseEstimate? Estimate(CustomerActivity past, long nowMs)
     {
-        ArgumentNullException.ThrowIfNull(past);
         Span<float> row = stackalloc float[Math.Max(Soon.Width, Later.Width)];
         if (!CustomerRow.Fill(row, past.Orders, past.Visits, nowMs))
         {

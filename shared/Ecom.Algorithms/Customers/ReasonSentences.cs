@@ -29,7 +29,6 @@ public sealed class ReasonSentences
     /// <summary>Prepares the explanation of a customer at a time in Unix milliseconds.</summary>
     public ReasonSentences(CustomerActivity past, long nowMs)
     {
-        ArgumentNullException.ThrowIfNull(past);
         (_orders, _visits, _nowMs) = (past.Orders, RecentVisits.From(past.Visits, nowMs), nowMs);
     }
 
@@ -48,7 +47,6 @@ public sealed class ReasonSentences
     public IReadOnlyList<ReasonSentence> ExplainBuyer(
         IEnumerable<CustomerReason> contributions, double typicalOrderValue, Func<double, string> formatMoney)
     {
-        ArgumentNullException.ThrowIfNull(formatMoney);
         var weights = contributions.ToDictionary(reason => reason.Name, reason => reason.Weight);
         var found = SelectStrongest(
         [
@@ -74,8 +72,6 @@ public sealed class ReasonSentences
     /// <summary>Explains the prediction for a customer without orders, strongest reason first.</summary>
     public IReadOnlyList<ReasonSentence> ExplainProspect(Prospect prospect, FirstOrderModel model)
     {
-        ArgumentNullException.ThrowIfNull(prospect);
-        ArgumentNullException.ThrowIfNull(model);
         var (age, visits, cart) = model.Explain(prospect, _visits, _nowMs);
         var days = DaysSince(prospect.SinceMs ?? _nowMs);
         var text = days < 1 ? "Has not bought anything yet" : $"Has been known for {Days(days)} without a purchase";

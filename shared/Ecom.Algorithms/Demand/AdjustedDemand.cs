@@ -18,9 +18,6 @@ public sealed class AdjustedDemand
     /// <param name="index">Returns the season's index on a day.</param>
     public AdjustedDemand(DemandHistory history, DailyDemand demand, Func<DateOnly, double> index)
     {
-        ArgumentNullException.ThrowIfNull(history);
-        ArgumentNullException.ThrowIfNull(demand);
-        ArgumentNullException.ThrowIfNull(index);
         var missing = Array.ConvertAll(
             history.Offers, offer => demand.IsLeftOut(offer.Day) || index(offer.Day) < OffSeasonIndex);
         history = missing.Contains(true) && missing.Contains(false) ? history.WithoutDays(missing) : history;

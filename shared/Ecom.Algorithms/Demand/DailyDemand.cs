@@ -27,7 +27,6 @@ public sealed class DailyDemand
     /// <param name="orders">The number of orders on all days.</param>
     public DailyDemand(DateOnly first, Tally[] days, double[] shop, double orders)
     {
-        ArgumentNullException.ThrowIfNull(days);
         (First, Days, _gaps) = (first, days, SalesGaps.Find(days, shop));
         (OrderSize, _isMostOfShop) = (orders > 0 ? days.Total().Units / orders : 1, 2 * orders >= shop.Sum());
         _firstObserved = Array.FindIndex(days, day => day.IsObserved) is >= 0 and var observed ? observed : days.Length;

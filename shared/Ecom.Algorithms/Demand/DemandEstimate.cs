@@ -69,7 +69,6 @@ public sealed class DemandEstimate
     /// <summary>Returns the expected units of each coming day, without weekdays, prices and events.</summary>
     public double[] GetRates(int days, Trust trust)
     {
-        ArgumentNullException.ThrowIfNull(trust);
         var rates = new double[days];
         Span<double> shares = stackalloc double[Trust.Causes];
         var last = default(ComingDays?);
@@ -90,7 +89,6 @@ public sealed class DemandEstimate
     /// <summary>Returns the index of any day in the part of the season that is trusted.</summary>
     public double GetIndex(DateOnly day, Trust trust)
     {
-        ArgumentNullException.ThrowIfNull(trust);
         var repeated = Season.Repeated?.On(day) ?? 1;
         return Blend(
             1, repeated, Season.SeenOnce?.On(day) ?? repeated, trust[Cause.Season], trust[OnceCause]);
@@ -99,14 +97,12 @@ public sealed class DemandEstimate
     /// <summary>Returns the share of the repeated season that counts.</summary>
     public double GetSeasonShare(Trust trust)
     {
-        ArgumentNullException.ThrowIfNull(trust);
         return Blend(0, 1, 1, trust[Cause.Season], trust[OnceCause]);
     }
 
     /// <summary>Returns the share of a pattern that was seen once that counts.</summary>
     public double GetOnceShare(Trust trust)
     {
-        ArgumentNullException.ThrowIfNull(trust);
         return Raise(trust[OnceCause], _certainty.SeenOnce);
     }
 
@@ -115,7 +111,6 @@ public sealed class DemandEstimate
     /// <param name="rate">The daily units of the forecast's first week.</param>
     public IReadOnlyList<DemandChange> GetChanges(DailyDemand demand, double rate)
     {
-        ArgumentNullException.ThrowIfNull(demand);
         List<DemandChange> gaps = [.. demand.GetRecentGaps()];
         return (gaps, Repeated.Shift?.Describe(_first, rate / Repeated.IndexNow)) switch
         {

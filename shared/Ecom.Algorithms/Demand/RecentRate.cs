@@ -14,7 +14,6 @@ public static class RecentRate
     /// <summary>Returns the units a day in the last eight weeks that have exposure. This is the plain rule.</summary>
     public static double GetPlain(Tally[] days)
     {
-        ArgumentNullException.ThrowIfNull(days);
         var (sum, age) = (default(Tally), 0.0);
         foreach (var week in days.GetWeeks())
         {

@@ -31,8 +31,6 @@ public sealed record ShopDemandModel
     /// <param name="categories">The categories of those sales, the widest first.</param>
     public DemandEstimate Estimate(DailyDemand product, DailyDemand source, IReadOnlyList<string> categories)
     {
-        ArgumentNullException.ThrowIfNull(product);
-        ArgumentNullException.ThrowIfNull(source);
         var inherited = categories.LastOrDefault(_categories.ContainsKey) is { } category
             ? _categories[category]
             : Trend?.Estimate.Season;

@@ -37,8 +37,6 @@ public sealed class ShopDemandTrainer(DateOnly first, double[] shop)
     /// <param name="isForecast">Whether it gets a forecast. Other products only add to the past.</param>
     public void Add(DailyDemand product, IReadOnlyList<string> categories, bool isForecast)
     {
-        ArgumentNullException.ThrowIfNull(product);
-        ArgumentNullException.ThrowIfNull(categories);
         var (units, parent) = (SalesPool.GetUnits(product), "");
         var orders = units.Sum() / product.OrderSize;
         _total.Add(units, orders);

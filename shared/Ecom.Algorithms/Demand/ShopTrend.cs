@@ -57,7 +57,6 @@ public sealed class ShopTrend
     public static ShopTrend Fit(DailyDemand total)
     {
         const int Dates = 26;
-        ArgumentNullException.ThrowIfNull(total);
         var length = total.Days.Length;
         var trend = new ShopTrend(total, length)
         {

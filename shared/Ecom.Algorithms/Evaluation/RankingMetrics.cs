@@ -57,7 +57,6 @@ public static class RankingMetrics
 
     private static void Check(IReadOnlySet<int> relevant, int k)
     {
-        ArgumentNullException.ThrowIfNull(relevant);
         ArgumentOutOfRangeException.ThrowIfLessThan(k, 1);
         if (relevant.Count == 0)
         {

@@ -25,7 +25,6 @@ public sealed class AnomalyModel
     /// <param name="seed">The forest's random seed. Default 1.</param>
     public static AnomalyModel Fit(ReadOnlySpan<float> rows, int width, IReadOnlyList<int> columns, int seed = 1)
     {
-        ArgumentNullException.ThrowIfNull(columns);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(width);
         int[] chosen = [.. columns];
         var table = new float[rows.Length / width * chosen.Length];

@@ -38,9 +38,6 @@ public sealed class FraudModel
         TrainedOn trainedOn,
         AnomalyModel? anomalies = null)
     {
-        ArgumentNullException.ThrowIfNull(names);
-        ArgumentNullException.ThrowIfNull(margins);
-        ArgumentNullException.ThrowIfNull(reference);
         if (names.Count != margins.Features || names.Count != reference.Features.Count
             || names.Distinct().Count() != names.Count || anomalies?.Columns.Any(at => at >= names.Count) is true)
         {

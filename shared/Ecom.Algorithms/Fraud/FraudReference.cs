@@ -16,7 +16,6 @@ public sealed record FraudReference(IReadOnlyList<ReferenceBins> Features, Refer
     public static FraudReference Create(
         ReadOnlySpan<float> rows, IMarginModel margins, PlattCalibration calibration)
     {
-        ArgumentNullException.ThrowIfNull(margins);
         var width = margins.Features;
         var values = new double[rows.Length / width];
         var features = new ReferenceBins[width];

@@ -71,8 +71,6 @@ public sealed class AlternatingLeastSquares : IRecommender
         AlternatingLeastSquaresOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(interactions);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Factors, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.Regularisation, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.UnobservedWeight, nameof(options));
@@ -109,7 +107,6 @@ public sealed class AlternatingLeastSquares : IRecommender
     /// <inheritdoc/>
     public void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
-        ArgumentNullException.ThrowIfNull(histories);
         var (solver, vectors) = (RentSolver(), new float[users.Length * _length]);
         for (var at = 0; at < users.Length; at++)
         {
@@ -195,7 +192,6 @@ public sealed class AlternatingLeastSquares : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_factors);
         writer.Write(_unobservedWeight);
         writer.Write(_regularisation);

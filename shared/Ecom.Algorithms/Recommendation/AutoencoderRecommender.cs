@@ -27,8 +27,6 @@ public sealed class AutoencoderRecommender : IRecommender
     /// <exception cref="ArgumentException">The shapes do not fit.</exception>
     public AutoencoderRecommender(IReadOnlyList<string> itemIds, AutoencoderWeights weights)
     {
-        ArgumentNullException.ThrowIfNull(itemIds);
-        ArgumentNullException.ThrowIfNull(weights);
         weights.Validate(itemIds.Count);
         _itemIds = [.. itemIds];
         _net = weights;

@@ -34,8 +34,6 @@ public sealed class Blend : IRecommender
     /// <exception cref="ArgumentException">Lengths differ, or the members do not know the same items.</exception>
     public Blend(IReadOnlyList<IRecommender> members, IReadOnlyList<float> weights, float recency)
     {
-        ArgumentNullException.ThrowIfNull(members);
-        ArgumentNullException.ThrowIfNull(weights);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(recency);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(recency, 1);
         if (members.Count == 0 || weights.Count != members.Count)
@@ -86,7 +84,6 @@ public sealed class Blend : IRecommender
     /// <inheritdoc/>
     public void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
-        ArgumentNullException.ThrowIfNull(histories);
         var (items, faded) = (_itemIds.Length, histories.Decay(_recency));
         // This buffer can be megabytes and is needed thousands of times, so it is pooled to limit garbage.
         var rented = ArrayPool<float>.Shared.Rent(users.Length * items);
@@ -148,7 +145,6 @@ public sealed class Blend : IRecommender
     /// <summary>Returns the part of each similarity to an item that comes from attributes instead of events.</summary>
     public float[] GetContentScores(int item, int[] others)
     {
-        ArgumentNullException.ThrowIfNull(others);
         var member = Array.FindIndex(_members, one => one is ContentSimilarity);
         if (member < 0)
         {
@@ -165,7 +161,6 @@ public sealed class Blend : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_recency);
         RecommenderFormat.WriteArray<float>(writer, _weights);
         foreach (var member in _members)

@@ -54,8 +54,6 @@ public sealed class CoPurchase : IRecommender
         CoPurchaseOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(units);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MinTogether, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Neighbours, 1, nameof(options));
         var ids = Popularity.CheckedIds(itemIds, units.ItemCount);
@@ -101,7 +99,6 @@ public sealed class CoPurchase : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(BasketUnit);
         writer.Write(_total);
         RecommenderFormat.WriteArray<int>(writer, _counts);

@@ -48,7 +48,6 @@ public sealed class ContentSimilarity : IRecommender
     /// <param name="itemIds">Id of each item.</param>
     public static ContentSimilarity Fit(Interactions attributes, IReadOnlyList<string> itemIds)
     {
-        ArgumentNullException.ThrowIfNull(attributes);
         var ids = Popularity.CheckedIds(itemIds, attributes.UserCount);
         var holders = attributes.Transpose();
         var idf = new float[attributes.ItemCount];
@@ -104,7 +103,6 @@ public sealed class ContentSimilarity : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_vectors.ItemCount);
         RecommenderFormat.WriteMatrix(writer, _vectors);
     }

@@ -27,7 +27,6 @@ public sealed record DataShape
     /// <summary>Counts a matrix. O(entries).</summary>
     public static DataShape Measure(Interactions matrix)
     {
-        ArgumentNullException.ThrowIfNull(matrix);
         var degrees = new int[matrix.ItemCount];
         foreach (var item in matrix.Items)
         {

@@ -10,8 +10,6 @@ public sealed class DenseLayer
     /// <exception cref="ArgumentException">The shapes do not fit.</exception>
     public DenseLayer(float[] weights, float[] bias)
     {
-        ArgumentNullException.ThrowIfNull(weights);
-        ArgumentNullException.ThrowIfNull(bias);
         if (bias.Length == 0 ? weights.Length != 0 : weights.Length % bias.Length != 0)
         {
             throw new ArgumentException($"{weights.Length} weights for {bias.Length} outputs.", nameof(weights));

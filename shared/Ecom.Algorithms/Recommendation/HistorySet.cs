@@ -27,7 +27,6 @@ public sealed class HistorySet
     /// <summary>Creates unordered histories, one per matrix row.</summary>
     public static HistorySet From(Interactions interactions)
     {
-        ArgumentNullException.ThrowIfNull(interactions);
         return new HistorySet(interactions.Starts, interactions.Items, interactions.Weights, isOrdered: false);
     }
 
@@ -38,7 +37,6 @@ public sealed class HistorySet
     /// <param name="events">User, item and weight of each event by ascending time.</param>
     public static HistorySet InOrder(int users, IReadOnlyList<(int User, int Item, float Weight)> events)
     {
-        ArgumentNullException.ThrowIfNull(events);
         var newest = new Dictionary<(int User, int Item), (int At, float Weight)>(events.Count);
         for (var at = 0; at < events.Count; at++)
         {

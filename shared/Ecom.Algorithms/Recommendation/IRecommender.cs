@@ -30,7 +30,6 @@ public interface IRecommender
     /// <param name="scores">Receives one row of scores per user.</param>
     void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
-        ArgumentNullException.ThrowIfNull(histories);
         var items = ItemIds.Count;
         for (var at = 0; at < users.Length; at++)
         {

@@ -107,7 +107,6 @@ public sealed class Interactions
     /// </param>
     public Interactions Reweigh(Func<int, int, float, float> weight)
     {
-        ArgumentNullException.ThrowIfNull(weight);
         var weights = new float[Count];
         for (var user = 0; user < UserCount; user++)
         {

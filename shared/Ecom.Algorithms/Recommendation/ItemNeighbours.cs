@@ -56,8 +56,6 @@ public static class ItemNeighbours
         ItemNeighboursOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(interactions);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Neighbours, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegative(options.Shrinkage, nameof(options));
         var ids = Popularity.CheckedIds(itemIds, interactions.ItemCount);

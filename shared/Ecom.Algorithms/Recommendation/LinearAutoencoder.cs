@@ -62,8 +62,6 @@ public sealed class LinearAutoencoder : IRecommender
         LinearAutoencoderOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(interactions);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.Regularisation, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegative(options.Dropout, nameof(options));
         var ids = Popularity.CheckedIds(itemIds, interactions.ItemCount);

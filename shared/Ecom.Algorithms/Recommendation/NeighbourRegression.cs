@@ -103,7 +103,6 @@ public sealed class NeighbourRegression : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_neighbours);
         writer.Write(_penalty);
         RecommenderFormat.WriteArray<float>(writer, _degrees);

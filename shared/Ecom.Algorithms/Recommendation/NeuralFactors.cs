@@ -30,8 +30,6 @@ public sealed class NeuralFactors : IRecommender
     /// <exception cref="ArgumentException">The shapes do not fit.</exception>
     public NeuralFactors(IReadOnlyList<string> itemIds, NeuralFactorsWeights weights)
     {
-        ArgumentNullException.ThrowIfNull(itemIds);
-        ArgumentNullException.ThrowIfNull(weights);
         weights.Validate(itemIds.Count);
         _itemIds = [.. itemIds];
         _net = weights;

@@ -29,14 +29,12 @@ public sealed class PairCounts
     /// <summary>Restores what <see cref="Write"/> wrote.</summary>
     public static PairCounts Read(BinaryReader reader, int itemCount)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         return new(NeighbourRows.Read(reader, itemCount));
     }
 
     /// <summary>Writes the counts.</summary>
     public void Write(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         _rows.Write(writer);
     }
 

@@ -27,7 +27,6 @@ public sealed class Popularity : IRecommender
     /// <exception cref="ArgumentException">The number of ids is not the number of items.</exception>
     public static Popularity Fit(Interactions interactions, IReadOnlyList<string> itemIds)
     {
-        ArgumentNullException.ThrowIfNull(interactions);
         var ids = CheckedIds(itemIds, interactions.ItemCount);
         var sums = new double[ids.Length];
         for (var entry = 0; entry < interactions.Count; entry++)
@@ -56,7 +55,6 @@ public sealed class Popularity : IRecommender
     /// <exception cref="ArgumentException">The number of ids is not the number of items.</exception>
     internal static string[] CheckedIds(IReadOnlyList<string> itemIds, int itemCount)
     {
-        ArgumentNullException.ThrowIfNull(itemIds);
         return itemIds.Count == itemCount
             ? [.. itemIds]
             : throw new ArgumentException($"{itemIds.Count} ids for {itemCount} items.", nameof(itemIds));

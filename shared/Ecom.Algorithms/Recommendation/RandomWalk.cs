@@ -44,8 +44,6 @@ public static class RandomWalk
         RandomWalkOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(interactions);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegative(options.Alpha, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegative(options.Beta, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Neighbours, 1, nameof(options));

@@ -27,9 +27,6 @@ public static class Ranking
         int threads,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(model);
-        ArgumentNullException.ThrowIfNull(users);
-        ArgumentNullException.ThrowIfNull(excluded);
         var lists = new int[users.Count][];
         void Select(int at, ReadOnlySpan<float> scores) => lists[at] = Array.ConvertAll(
             TopItems.Select(scores, count, floor: 0, excluded.GetItems(users[at])), one => one.Item);
@@ -59,9 +56,6 @@ public static class Ranking
         int threads,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(model);
-        ArgumentNullException.ThrowIfNull(users);
-        ArgumentNullException.ThrowIfNull(excluded);
         var lists = new int[users.Count][];
         void Select(int at, ReadOnlySpan<float> scores)
         {

@@ -52,7 +52,6 @@ public sealed class RatingFactorisation
     public static RatingFactorisation Fit(
         Ratings ratings, RatingFactorisationOptions options, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(ratings);
         Validate(options);
         var epochs = options.Epochs;
         var (train, validation) = Split(ratings, options);
@@ -92,7 +91,6 @@ public sealed class RatingFactorisation
     /// <param name="ratings">Users and items mean the same as in the fit.</param>
     public double RootMeanSquaredError(Ratings ratings)
     {
-        ArgumentNullException.ThrowIfNull(ratings);
         var sum = 0.0;
         for (var user = 0; user < ratings.UserCount; user++)
         {
@@ -118,7 +116,6 @@ public sealed class RatingFactorisation
 
     private static void Validate(RatingFactorisationOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfNegative(options.Factors, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.LearningRate, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.Decay, nameof(options));

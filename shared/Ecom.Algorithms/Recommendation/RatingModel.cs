@@ -48,7 +48,6 @@ public sealed class RatingModel
     /// <param name="item">The item. For an unknown one, only the user's bias is used.</param>
     public float Predict(IEnumerable<(string Item, float Rating)> ratings, string item)
     {
-        ArgumentNullException.ThrowIfNull(ratings);
         var known = ratings
             .Where(one => _indexes.ContainsKey(one.Item))
             .Select(one => (Item: _indexes[one.Item], Target: _scale.Apply(one.Rating)))
@@ -72,7 +71,6 @@ public sealed class RatingModel
     /// <summary>Writes the model; <see cref="Read"/> restores it.</summary>
     public void Write(Stream stream)
     {
-        ArgumentNullException.ThrowIfNull(stream);
         using var writer = new BinaryWriter(stream, Encoding.UTF8, leaveOpen: true);
         writer.Write(Magic);
         writer.Write(Version);
@@ -93,7 +91,6 @@ public sealed class RatingModel
     /// <exception cref="InvalidDataException">The data has a different format or version, or is truncated.</exception>
     public static RatingModel Read(Stream stream)
     {
-        ArgumentNullException.ThrowIfNull(stream);
         using var reader = new BinaryReader(stream, Encoding.UTF8, leaveOpen: true);
         try
         {

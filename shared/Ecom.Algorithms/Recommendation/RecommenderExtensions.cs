@@ -14,7 +14,6 @@ public static class RecommenderExtensions
     public static IReadOnlyList<RecommendedItem> Recommend(
         this IRecommender model, History history, int count, ReadOnlySpan<int> exclude)
     {
-        ArgumentNullException.ThrowIfNull(model);
         return model.Explain(history, model.Best(history, count, exclude));
     }
 
@@ -24,8 +23,6 @@ public static class RecommenderExtensions
     public static IReadOnlyList<RecommendedItem> Explain(
         this IRecommender model, History history, ScoredItem[] best)
     {
-        ArgumentNullException.ThrowIfNull(model);
-        ArgumentNullException.ThrowIfNull(best);
         var list = new RecommendedItem[best.Length];
         var contributions = new float[best.Length * history.Length];
         model.BatchContributions(history, Array.ConvertAll(best, one => one.Item), contributions);
@@ -41,7 +38,6 @@ public static class RecommenderExtensions
     /// <summary>The items most similar to <paramref name="item"/>, best first, never the item itself.</summary>
     public static IReadOnlyList<ScoredItem> SimilarItems(this IRecommender model, int item, int count)
     {
-        ArgumentNullException.ThrowIfNull(model);
         var scores = new float[model.ItemIds.Count];
         model.Similar(item, scores);
         return TopItems.Select(scores, count, floor: 0, exclude: [item]);

@@ -17,7 +17,6 @@ public static class RecommenderFormat
     /// </exception>
     public static IRecommender Read(Stream stream)
     {
-        ArgumentNullException.ThrowIfNull(stream);
         using var reader = new BinaryReader(stream, Encoding.UTF8, leaveOpen: true);
         try
         {
@@ -44,8 +43,6 @@ public static class RecommenderFormat
     /// <summary>Writes a model, item ids included.</summary>
     public static void Write(this IRecommender recommender, Stream stream)
     {
-        ArgumentNullException.ThrowIfNull(recommender);
-        ArgumentNullException.ThrowIfNull(stream);
         using var writer = new BinaryWriter(stream, Encoding.UTF8, leaveOpen: true);
         writer.Write(Magic);
         writer.Write(Version);

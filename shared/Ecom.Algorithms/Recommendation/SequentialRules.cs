@@ -55,8 +55,6 @@ public sealed class SequentialRules : IRecommender
         SequentialRulesOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(sessions);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Steps, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegative(options.Backward, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegative(options.PopularityPower, nameof(options));
@@ -119,7 +117,6 @@ public sealed class SequentialRules : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_historyDecay);
         _rules.Write(writer);
     }

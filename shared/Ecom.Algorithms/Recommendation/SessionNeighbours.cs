@@ -76,8 +76,6 @@ public sealed class SessionNeighbours : IRecommender
     public static SessionNeighbours Fit(
         Sessions sessions, IReadOnlyList<string> itemIds, SessionNeighboursOptions options)
     {
-        ArgumentNullException.ThrowIfNull(sessions);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Neighbours, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.SampleSize, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(options.HistoryDecay, nameof(options));
@@ -150,7 +148,6 @@ public sealed class SessionNeighbours : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_options.Neighbours);
         writer.Write(_options.SampleSize);
         writer.Write(_options.HistoryDecay);

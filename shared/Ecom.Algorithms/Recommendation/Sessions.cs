@@ -34,7 +34,6 @@ public sealed class Sessions
     public static Sessions Create(int itemCount, IReadOnlyList<int[]> sessions)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(itemCount);
-        ArgumentNullException.ThrowIfNull(sessions);
         var starts = new int[sessions.Count + 1];
         for (var session = 0; session < sessions.Count; session++)
         {

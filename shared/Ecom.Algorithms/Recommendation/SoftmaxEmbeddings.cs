@@ -72,7 +72,6 @@ public sealed class SoftmaxEmbeddings : IRecommender
     /// <inheritdoc/>
     public void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
-        ArgumentNullException.ThrowIfNull(histories);
         var visitors = new float[users.Length * _length];
         for (var at = 0; at < users.Length; at++)
         {
@@ -109,7 +108,6 @@ public sealed class SoftmaxEmbeddings : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_length);
         writer.Write(_decay);
         RecommenderFormat.WriteArray<float>(writer, _inputs);

@@ -53,8 +53,6 @@ public sealed class SpectralFilter : IRecommender
         SpectralFilterOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(interactions);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Rank, 1, nameof(options));
         var ids = Popularity.CheckedIds(itemIds, interactions.ItemCount);
         var (users, items) = (interactions.RowSums(), interactions.Transpose().RowSums());
@@ -92,7 +90,6 @@ public sealed class SpectralFilter : IRecommender
     /// <inheritdoc/>
     public void ScoreMany(HistorySet histories, ReadOnlySpan<int> users, Span<float> scores)
     {
-        ArgumentNullException.ThrowIfNull(histories);
         var vectors = new float[users.Length * _length];
         for (var at = 0; at < users.Length; at++)
         {
@@ -139,7 +136,6 @@ public sealed class SpectralFilter : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_length);
         RecommenderFormat.WriteArray<float>(writer, _spectrum);
         RecommenderFormat.WriteArray<float>(writer, _degrees);

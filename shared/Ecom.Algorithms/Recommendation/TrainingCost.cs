@@ -31,7 +31,6 @@ public sealed record TrainingCost(double Operations, long Bytes)
     /// <summary>Returns the cost of running both in sequence while the first stays in memory.</summary>
     public TrainingCost Add(TrainingCost other)
     {
-        ArgumentNullException.ThrowIfNull(other);
         return new TrainingCost(Operations + other.Operations, Bytes + other.Bytes);
     }
 }

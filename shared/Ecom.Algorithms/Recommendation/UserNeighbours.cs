@@ -61,8 +61,6 @@ public sealed class UserNeighbours : IRecommender
     public static UserNeighbours Fit(
         Interactions interactions, IReadOnlyList<string> itemIds, UserNeighboursOptions options)
     {
-        ArgumentNullException.ThrowIfNull(interactions);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Neighbours, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfNegative(options.Shrinkage, nameof(options));
         return new UserNeighbours(Popularity.CheckedIds(itemIds, interactions.ItemCount), interactions, options);
@@ -154,7 +152,6 @@ public sealed class UserNeighbours : IRecommender
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.Write(_options.Neighbours);
         writer.Write(_options.Shrinkage);
         writer.Write(_users.UserCount);

@@ -22,7 +22,6 @@ public static class OffSeasons
     /// <param name="days">Each day since the shop's first sale.</param>
     public static bool IsDormant(Tally[] days)
     {
-        ArgumentNullException.ThrowIfNull(days);
         var end = Array.FindLastIndex(days, Sold) + 1;
         var lastPause = end - Year + (2 * Month);
         var hasReturned = days.Total(0, lastPause).Units > 0

@@ -32,7 +32,6 @@ public sealed record SeasonEvidence(YearlySeason? Repeated, YearlySeason? SeenOn
     /// <param name="pool">The category of the sales, an empty string for the shop, or null for a product.</param>
     public SeasonEvidence Refine(DateOnly first, Tally[] days, string? pool = null)
     {
-        ArgumentNullException.ThrowIfNull(days);
         if (days.Length < MinDays || days.Total().Units is var units && units < MinOrders)
         {
             return this;

@@ -17,8 +17,6 @@ public static class KMeans
     /// <param name="options">Settings.</param>
     public static Clustering Fit(double[] points, int dimensions, KMeansOptions options)
     {
-        ArgumentNullException.ThrowIfNull(points);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(dimensions, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Clusters, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Restarts, 1, nameof(options));

@@ -27,7 +27,6 @@ public static class Rfm
     /// <param name="asOf">The reference time.</param>
     public static RfmValues[] Compute(IEnumerable<RfmOrder> orders, DateTimeOffset asOf)
     {
-        ArgumentNullException.ThrowIfNull(orders);
         return
         [
             .. orders

@@ -11,7 +11,6 @@ public sealed record RfmScaling(double[] Means, double[] Deviations)
     /// <summary>Learns means and deviations. Without rows means are 0 and deviations 1.</summary>
     public static RfmScaling Fit(IReadOnlyCollection<RfmValues> rows)
     {
-        ArgumentNullException.ThrowIfNull(rows);
         var (means, deviations) = (new double[Dimensions], new double[Dimensions]);
         var count = Math.Max(1, rows.Count);
         foreach (var row in rows)
@@ -49,7 +48,6 @@ public sealed record RfmScaling(double[] Means, double[] Deviations)
     /// <summary>The z-scores of all rows, row-major.</summary>
     public double[] Transform(IReadOnlyCollection<RfmValues> rows)
     {
-        ArgumentNullException.ThrowIfNull(rows);
         return [.. rows.SelectMany(Transform)];
     }
 

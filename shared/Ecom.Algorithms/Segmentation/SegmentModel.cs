@@ -35,8 +35,6 @@ public sealed record SegmentModel
     /// <param name="options">Settings.</param>
     public static SegmentModel Train(IReadOnlyCollection<RfmValues> rows, SegmentModelOptions options)
     {
-        ArgumentNullException.ThrowIfNull(rows);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MinSegments, 2, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxSegments, options.MinSegments, nameof(options));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.MaxSegments, SegmentNames.MaximumCount, nameof(options));
@@ -65,7 +63,6 @@ public sealed record SegmentModel
     /// <exception cref="InvalidDataException">Not such a model.</exception>
     public static SegmentModel Read(Stream stream)
     {
-        ArgumentNullException.ThrowIfNull(stream);
         try
         {
             var model = JsonSerializer.Deserialize<SegmentModel>(stream);

@@ -50,7 +50,6 @@ public static class SegmentNames
     /// <param name="centroids">z-scores of recency, frequency, monetary; at most <see cref="MaximumCount"/>.</param>
     public static string[] Assign(IReadOnlyList<double[]> centroids)
     {
-        ArgumentNullException.ThrowIfNull(centroids);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(centroids.Count, MaximumCount, nameof(centroids));
 
         // cost[set]: least total distance when the first |set| centres have the names of the set.

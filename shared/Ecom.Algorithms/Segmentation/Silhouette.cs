@@ -16,8 +16,6 @@ public static class Silhouette
     /// <param name="seed">Seed of the sample.</param>
     public static double Mean(double[] points, int dimensions, int[] labels, int sample, int seed)
     {
-        ArgumentNullException.ThrowIfNull(points);
-        ArgumentNullException.ThrowIfNull(labels);
         ArgumentOutOfRangeException.ThrowIfLessThan(sample, 1);
         var chosen = Enumerable.Range(0, labels.Length).ToArray();
         if (sample < chosen.Length)

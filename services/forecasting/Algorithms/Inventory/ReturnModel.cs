@@ -68,7 +68,6 @@ public sealed record ReturnModel(double Rate, double ResaleShare, double[] Delay
     /// <summary>Returns the outlook from the day after a history's last.</summary>
     public ReturnOutlook GetOutlook(ReturnHistory history)
     {
-        ArgumentNullException.ThrowIfNull(history);
         var days = Delays.AsSpan().LastIndexOfAnyExcept(0) + 1;
         var shares = Array.ConvertAll(Delays[..days], share => share * Rate * ResaleShare);
         var due = new double[Math.Max(0, days - 1)];

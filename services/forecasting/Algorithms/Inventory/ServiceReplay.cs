@@ -30,9 +30,6 @@ public static class ServiceReplay
         DemandVolatility volatility,
         StockPolicyOptions policy)
     {
-        ArgumentNullException.ThrowIfNull(products);
-        ArgumentNullException.ThrowIfNull(method);
-        ArgumentNullException.ThrowIfNull(policy);
         var every = (products.Count + MaxProducts - 1) / MaxProducts;
         var trials = Array.ConvertAll(_factors, factor => new Trial(factor, policy));
         foreach (var product in products.Where((_, at) => at % every == 0))

@@ -26,8 +26,6 @@ public static class StockTargets
     /// <param name="day">The day of the order.</param>
     public static StockPolicy Compute(DemandOutlook outlook, StockPolicyOptions options, int day = 0)
     {
-        ArgumentNullException.ThrowIfNull(outlook);
-        ArgumentNullException.ThrowIfNull(options);
         var days = Math.Max(1, options.LastPeriod - day ?? options.ProtectionPeriods);
         var expected = outlook.Sum(day, days);
         var isReordered = options.LastPeriod is null;

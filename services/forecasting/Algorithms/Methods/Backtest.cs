@@ -13,8 +13,6 @@ public static class Backtest
     /// <param name="options">Origins and horizon.</param>
     public static BacktestResult Run(IForecaster method, ReadOnlySpan<double> series, BacktestOptions options)
     {
-        ArgumentNullException.ThrowIfNull(method);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Horizon, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Season, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Origins, 1, nameof(options));

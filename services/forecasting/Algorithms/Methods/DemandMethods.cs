@@ -37,7 +37,6 @@ public sealed class DemandMethods(int horizon, int backtestDays)
     /// <summary>Returns a method by name; null if it is unknown or is trained on all products.</summary>
     public IForecaster? Find(string name, double[] series)
     {
-        ArgumentNullException.ThrowIfNull(series);
         return name switch
         {
             "ets" => Smoothing(series),

@@ -19,7 +19,6 @@ public sealed class DemandPlanner(int horizon, int origins)
     /// <summary>Returns a method that needs no training, or null if there is none of that name.</summary>
     public IForecaster? FindMethod(string name, DemandHistory product)
     {
-        ArgumentNullException.ThrowIfNull(product);
         return new DemandMethods(horizon, BacktestDays).Find(name, product.Units);
     }
 
@@ -36,8 +35,6 @@ public sealed class DemandPlanner(int horizon, int origins)
         SalesSoFar? today = null,
         DemandVolatility? volatility = null)
     {
-        ArgumentNullException.ThrowIfNull(product);
-        ArgumentNullException.ThrowIfNull(expected);
         product = pinned is null ? product.TakeLast(Math.Max(Year, BacktestDays + (Year / 2))) : product;
         var (series, factors) = (product.Units, expected.Factors);
 

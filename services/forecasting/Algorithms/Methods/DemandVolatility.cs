@@ -40,7 +40,6 @@ public sealed record DemandVolatility(double Level, double Drift)
     /// <param name="method">The method that forecasts them.</param>
     public static DemandVolatility Learn(IReadOnlyList<DemandHistory> products, IForecaster method)
     {
-        ArgumentNullException.ThrowIfNull(products);
         var every = (products.Count + MaxProducts - 1) / MaxProducts;
         var cases = products.Where((_, at) => at % every == 0)
             .SelectMany(product => GetCases(product, method)).ToLookup(one => one.Distance);

@@ -22,8 +22,6 @@ public sealed class ErrorCorrelation
     /// <param name="errors">The errors of the four-week total, one per origin, latest first.</param>
     public void Add(string group, double[] errors)
     {
-        ArgumentNullException.ThrowIfNull(group);
-        ArgumentNullException.ThrowIfNull(errors);
         if (!_groups.TryGetValue(group, out var sums))
         {
             _groups[group] = sums = new Group();

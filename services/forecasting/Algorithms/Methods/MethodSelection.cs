@@ -26,8 +26,6 @@ public static class MethodSelection
         IReadOnlyList<IForecaster> methods, ReadOnlySpan<double> series, BacktestOptions options,
         double minImprovement = 0)
     {
-        ArgumentNullException.ThrowIfNull(methods);
-        ArgumentNullException.ThrowIfNull(options);
         if (methods.Count == 0)
         {
             throw new ArgumentException("Nothing to choose from.", nameof(methods));

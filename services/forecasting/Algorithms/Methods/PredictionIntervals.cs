@@ -44,8 +44,6 @@ public static class PredictionIntervals
     /// <param name="history">The series of the back-test; its spread is used if that had no origin.</param>
     public static DemandForecast Around(double[] point, BacktestResult backtest, ReadOnlySpan<double> history)
     {
-        ArgumentNullException.ThrowIfNull(point);
-        ArgumentNullException.ThrowIfNull(backtest);
         var spread = backtest.Errors.Length == 0 ? Spread(history) : 0;
         double[] Width(double level) =>
             [.. point.Select(_ => NormalDistribution.Quantile((1 + level) / 2) * spread)];

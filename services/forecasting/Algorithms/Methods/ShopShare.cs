@@ -45,7 +45,6 @@ public sealed class ShopShare(DemandHistory product, ExponentialDecay memory) : 
     /// <param name="within">The decay to apply.</param>
     public double ShareOn(int days, ExponentialDecay within)
     {
-        ArgumentNullException.ThrowIfNull(within);
         var all = within.Sum(Last(product.Shop, days));
         return all > 0 ? within.Sum(Last(product.Orders, days)) / all : 0;
     }

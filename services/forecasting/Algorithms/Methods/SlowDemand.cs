@@ -26,7 +26,6 @@ public sealed class SlowDemand
     /// <param name="horizon">The number of most recent periods to compare, at least 1.</param>
     public static SlowDemand Learn(IEnumerable<double[]> series, int horizon)
     {
-        ArgumentNullException.ThrowIfNull(series);
         ArgumentOutOfRangeException.ThrowIfLessThan(horizon, 1);
         var (expected, sold) = (0.0, 0.0);
         foreach (var units in series.Where(units => units.Length >= horizon + ShortWindow))

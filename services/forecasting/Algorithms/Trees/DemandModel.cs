@@ -34,7 +34,6 @@ public sealed class DemandModel
     /// <param name="method">The method's name. The first request for it trains it.</param>
     public IForecaster? GetForecaster(DemandHistory product, string method)
     {
-        ArgumentNullException.ThrowIfNull(product);
         return product.Units.Length < DemandExample.MinSeriesLength ? null : _trained(product, method);
     }
 }

@@ -64,7 +64,6 @@ public sealed class DemandModelTrainer
     /// <summary>Adds a product's history up to the last known day.</summary>
     public void Add(DemandHistory product)
     {
-        ArgumentNullException.ThrowIfNull(product);
         ArgumentOutOfRangeException.ThrowIfNotEqual(product.Shop.Length, product.Units.Length, nameof(product));
         ArgumentOutOfRangeException.ThrowIfNotEqual(product.Orders.Length, product.Units.Length, nameof(product));
         if (product.Offers.Length > 0)

@@ -24,7 +24,6 @@ public static class AssociationRules
     /// <param name="minimumConfidence">In [0, 1].</param>
     public static IEnumerable<AssociationRule> Enumerate(FrequentItemSetResult mined, double minimumConfidence)
     {
-        ArgumentNullException.ThrowIfNull(mined);
         ArgumentOutOfRangeException.ThrowIfNegative(minimumConfidence);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(minimumConfidence, 1);
         return Iterate(mined.Tree.Nodes, mined.BasketCount, minimumConfidence);
@@ -33,7 +32,6 @@ public static class AssociationRules
     /// <summary>Returns the number of candidate rules, regardless of confidence.</summary>
     public static long CountCandidates(FrequentItemSetResult mined)
     {
-        ArgumentNullException.ThrowIfNull(mined);
         var (nodes, lengths, tried) = (mined.Tree.Nodes, new int[mined.Tree.Count], 0L);
         for (var at = 0; at < nodes.Length; at++)
         {

@@ -28,7 +28,6 @@ public sealed class BasketCompletion
     /// <param name="rules">The rules, in any order. Duplicates count twice.</param>
     public BasketCompletion(IReadOnlyList<AssociationRule> rules)
     {
-        ArgumentNullException.ThrowIfNull(rules);
         var uses = rules.SelectMany(rule => rule.Antecedent).CountBy(item => item).ToDictionary();
         _byItem = rules.GroupBy(rule => rule.Antecedent.MinBy(item => uses[item])).ToDictionary(
             filed => filed.Key,
@@ -39,7 +38,6 @@ public sealed class BasketCompletion
     /// <summary>Returns a rule's strength, which is comparable among rules mined from the same baskets.</summary>
     public static double ComputeStrength(AssociationRule rule)
     {
-        ArgumentNullException.ThrowIfNull(rule);
         return rule.Count / (rule.AntecedentCount + 5.0) / Math.Pow(rule.Confidence / rule.Lift, 0.1);
     }
 
@@ -48,7 +46,6 @@ public sealed class BasketCompletion
     /// <param name="count">Maximum number, at least 0.</param>
     public IReadOnlyList<Completion> Complete(IReadOnlyCollection<int> basket, int count)
     {
-        ArgumentNullException.ThrowIfNull(basket);
         ArgumentOutOfRangeException.ThrowIfNegative(count);
         HashSet<int> items = [.. basket];
         var best = new Dictionary<int, (double Score, IndexedRule Reason)>();

@@ -53,8 +53,6 @@ public sealed record BasketRules
     public static BasketRules Learn(
         IReadOnlyList<int[]> baskets, BasketRuleOptions options, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(baskets);
-        ArgumentNullException.ThrowIfNull(options);
         var settings = new ItemSetOptions
         {
             MinimumCount = options.MinimumCount,

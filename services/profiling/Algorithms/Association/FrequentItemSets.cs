@@ -20,8 +20,6 @@ public static class FrequentItemSets
         ItemSetOptions options,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(baskets);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MinimumCount, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaximumLength, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaximumItemSets, 1, nameof(options));

@@ -43,8 +43,6 @@ public static class PairRules
     public static PairRuleResult Find(
         IEnumerable<PairCase> cases, PairRuleOptions options, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(cases);
-        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MinimumCount, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.PerItem, 1, nameof(options));
 

@@ -6,7 +6,6 @@ public static class Agreement
     /// <summary>Returns the adjusted Rand index, which ignores how the groups are numbered.</summary>
     public static double AdjustedRand(int[] first, int[] second)
     {
-        ArgumentNullException.ThrowIfNull(first);
         var (inFirst, inSecond, inBoth) = (CountPairs(first), CountPairs(second), CountPairs(first.Zip(second)));
         var byChance = inFirst * inSecond / Pairs(first.Length);
         return Adjust(inBoth, byChance, max: (inFirst + inSecond) / 2);

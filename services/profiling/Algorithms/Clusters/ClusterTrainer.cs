@@ -74,8 +74,6 @@ public sealed class ClusterTrainer
     public static ClusterModel Train(
         Buyer[] buyers, ClusterModel previous, int seed = 1, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(buyers);
-        ArgumentNullException.ThrowIfNull(previous);
         var none = new ClusterModel { Orders = buyers.Sum(buyer => buyer.Orders.Length), LastId = previous.LastId };
         if (buyers.Length < MinBuyers)
         {

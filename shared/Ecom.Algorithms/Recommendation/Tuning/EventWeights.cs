@@ -21,8 +21,6 @@ public static class EventWeights
         Func<IReadOnlyDictionary<string, double>, double> evaluate,
         int maxTries = int.MaxValue)
     {
-        ArgumentNullException.ThrowIfNull(start);
-        ArgumentNullException.ThrowIfNull(evaluate);
         var kinds = start.Keys.Where(kind => kind != target).Order(StringComparer.Ordinal).ToArray();
         var weights = start.ToDictionary(StringComparer.Ordinal);
         var best = evaluate(weights);

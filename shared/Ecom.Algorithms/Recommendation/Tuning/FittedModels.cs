@@ -14,7 +14,6 @@ public sealed class FittedModels(TrainingSet data, int threads, int seed, Cancel
     /// <summary>Returns the model of a configuration, and keeps it if it is the first of its method.</summary>
     public IRecommender Get(MethodConfig config)
     {
-        ArgumentNullException.ThrowIfNull(config);
         if (_kept.TryGetValue(config.Kind, out var kept) && kept.Config.ToString() == config.ToString())
         {
             return kept.Model;

@@ -18,7 +18,6 @@ public sealed class HeldOut
     /// <param name="seed">Seed of the draw.</param>
     public HeldOut(ValidationSet cases, int maxUsers, int seed)
     {
-        ArgumentNullException.ThrowIfNull(cases);
         (_histories, _targets, _known) = cases;
         var users = Enumerable.Range(0, _targets.UserCount).Where(user => GetTargets(user).Length > 0).ToArray();
         new Random(seed).Shuffle(users);
@@ -50,7 +49,6 @@ public sealed class HeldOut
     /// <summary>Mean NDCG@20 of a model over the users.</summary>
     public double Ndcg(IRecommender model, int threads, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(model);
         var gains = new double[Users.Count];
         void Measure(int at, ReadOnlySpan<float> scores)
         {

@@ -29,7 +29,6 @@ public sealed record MethodConfig(string Kind, IReadOnlyDictionary<string, doubl
     /// </exception>
     public IRecommender Fit(TrainingSet data, int threads, int seed, CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(data);
         return Method.Fit(new(this, data, threads, seed, cancellation));
     }
 

@@ -22,9 +22,6 @@ public static class RecommenderTuning
         Action<string>? progress = null,
         CancellationToken cancellation = default)
     {
-        ArgumentNullException.ThrowIfNull(known);
-        ArgumentNullException.ThrowIfNull(validation);
-        ArgumentNullException.ThrowIfNull(options);
         return validation.Targets.Count == 0
             ? throw new ArgumentException("No user has an item in the held-out part.", nameof(validation))
             : new BlendSearch(known, validation, options, progress ?? (_ => { }), cancellation).Run();
@@ -38,7 +35,6 @@ public static class RecommenderTuning
     /// </returns>
     public static IReadOnlyList<ModelCost> EstimateCost(DataShape shape, TuningOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var plan = new SearchPlan(shape, options, data: null);
         var spaces = plan.Tuned.ConvertAll(method => method.Space);
         var starts = spaces.Select(space => space.Start).ToList();
@@ -68,7 +64,6 @@ public static class RecommenderTuning
     /// <summary>Estimates the cost of fitting a tuned blend.</summary>
     public static TrainingCost EstimateCost(DataShape shape, TunedBlend blend)
     {
-        ArgumentNullException.ThrowIfNull(blend);
         return EstimateMembers(blend.Members, shape);
     }
 

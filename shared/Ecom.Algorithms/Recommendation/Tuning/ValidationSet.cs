@@ -12,7 +12,6 @@ public sealed record ValidationSet(HistorySet Histories, Interactions Targets, I
     /// <param name="excluded">The items never to recommend; null for a user's known items.</param>
     public static ValidationSet Create(TrainingSet known, Interactions targets, Interactions? excluded = null)
     {
-        ArgumentNullException.ThrowIfNull(known);
         return new(known.Histories, targets, excluded ?? known.Matrix);
     }
 }
