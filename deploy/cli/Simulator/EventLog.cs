@@ -33,12 +33,7 @@ internal sealed class EventLog(string tag, DateTimeOffset end, bool backfill)
     /// <summary>Returns whether the shop records an event with this name at this time.</summary>
     public Func<string, DateTimeOffset, bool> IsRecorded { get; init; } = (_, _) => true;
 
-    public IReadOnlyList<ShopEvent> InOrder()
-    {
-        var order = _events.Select((e, index) => (e, index)).ToArray();
-        Array.Sort(order, (a, b) => a.e.At != b.e.At ? a.e.At.CompareTo(b.e.At) : a.index.CompareTo(b.index));
-        return [.. order.Select(entry => entry.e)];
-    }
+    public IReadOnlyList<ShopEvent> InOrder() => [.. _events.OrderBy(e => e.At)];
 
     public void Track(Visit visit, DateTimeOffset at, string name, Action<Utf8JsonWriter> properties) =>
         Add("track", name, visit, at, "properties", properties);

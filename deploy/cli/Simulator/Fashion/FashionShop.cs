@@ -150,7 +150,6 @@ public sealed class FashionShop
                 Customers = _population.Customers.Where(visitor => visitor.KnownId is not null)
                     .ToDictionary(visitor => visitor.KnownId!, visitor => visitor.ToTruth()),
                 FraudPayments = fraud.FraudPayments,
-                Rings = fraud.Rings,
             },
         };
     }

@@ -29,9 +29,6 @@ public sealed record FashionTruth
 
     /// <summary>Every fraudulent payment, by payment id.</summary>
     public required IReadOnlyDictionary<string, FraudPayment> FraudPayments { get; init; }
-
-    /// <summary>Rings, device farms and card-testing bursts.</summary>
-    public required IReadOnlyList<FraudRing> Rings { get; init; }
 }
 
 /// <summary>A markdown of a seasonal range, or a coupon for the whole shop.</summary>
@@ -118,12 +115,6 @@ public sealed record Delivery(Variant Variant, int Quantity, DateOnly OrderedOn,
 /// <summary>A customer.</summary>
 public sealed record CustomerTruth
 {
-    /// <summary>Loyal, occasional or bargain hunter.</summary>
-    public required CustomerKind Kind { get; init; }
-
-    /// <summary>The e-mail address.</summary>
-    public required string Email { get; init; }
-
     /// <summary>The id of the customer's orders as a guest, if there are any.</summary>
     public required string? GuestId { get; init; }
 
@@ -132,15 +123,6 @@ public sealed record CustomerTruth
 
     /// <summary>When the customer left for good, or null if they are still active.</summary>
     public required DateTimeOffset? ChurnedAt { get; init; }
-
-    /// <summary>The mean visits on an ordinary day, without those for a consumable.</summary>
-    public required double VisitsPerDay { get; init; }
-
-    /// <summary>The clothes size.</summary>
-    public required string Size { get; init; }
-
-    /// <summary>Whether the customer has agreed to marketing.</summary>
-    public required bool MarketingConsent { get; init; }
 
     /// <summary>The consumable that the customer buys regularly, if any.</summary>
     public required Refill? Refill { get; init; }

@@ -55,14 +55,9 @@ internal sealed class Visitor(Customer customer, RandomStream random)
 
     public CustomerTruth ToTruth() => new()
     {
-        Kind = customer.Kind,
-        Email = customer.Email,
         GuestId = GuestId,
         RegisteredAt = customer.RegisteredAt,
         ChurnedAt = customer.ChurnedAt,
-        VisitsPerDay = customer.VisitsPerDay,
-        Size = Size,
-        MarketingConsent = LikesNewsletters && customer.RegisteredAt is not null,
         Refill = Refill,
     };
 }
