@@ -17,7 +17,6 @@ internal sealed record BackupManifest
     public const string Files = "files";
 
     private const int NewestFormat = 1;
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
     public int Format { get; init; } = NewestFormat;
 
@@ -64,15 +63,14 @@ internal sealed record BackupManifest
             : null;
 
     public async Task WriteAsync(string folder, CancellationToken cancellation) =>
-        await File.WriteAllTextAsync(
-            Path.Combine(folder, FileName), JsonSerializer.Serialize(this, _json), cancellation);
+        await File.WriteAllTextAsync(Path.Combine(folder, FileName), IndentedJson.Write(this), cancellation);
 
     /// <summary>Reads the manifest without verifying the backup. Returns null if it is missing or damaged.</summary>
     public static BackupManifest? Find(string folder)
     {
         try
         {
-            return JsonSerializer.Deserialize<BackupManifest>(File.ReadAllText(Path.Combine(folder, FileName)), _json);
+            return IndentedJson.Read<BackupManifest>(File.ReadAllText(Path.Combine(folder, FileName)));
         }
         catch (Exception failure) when (failure is FileNotFoundException or JsonException)
         {
@@ -91,8 +89,7 @@ internal sealed record BackupManifest
         BackupManifest manifest;
         try
         {
-            manifest = JsonSerializer.Deserialize<BackupManifest>(
-                await File.ReadAllTextAsync(path, cancellation), _json)!;
+            manifest = IndentedJson.Read<BackupManifest>(await File.ReadAllTextAsync(path, cancellation))!;
         }
         catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {

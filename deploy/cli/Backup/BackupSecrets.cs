@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Backup;
 
@@ -10,7 +11,6 @@ namespace Ecom.Cli.Backup;
 internal sealed record BackupSecrets
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
     public required string PrivacyKey { get; init; }
 
@@ -42,8 +42,7 @@ internal sealed record BackupSecrets
     {
         try
         {
-            var secrets = JsonSerializer.Deserialize<BackupSecrets>(
-                await File.ReadAllTextAsync(path, cancellation), _json)!;
+            var secrets = IndentedJson.Read<BackupSecrets>(await File.ReadAllTextAsync(path, cancellation))!;
             return Fingerprint(secrets.PrivacyKey) == backup.PrivacyKey
                 ? secrets
                 : throw new SetupException($"{path} belongs to another shop: its privacy key is not the backup's.");
@@ -65,6 +64,6 @@ internal sealed record BackupSecrets
         };
         Directory.CreateDirectory(Path.GetDirectoryName(path)!, OwnerOnly | UnixFileMode.UserExecute);
         using var writer = new StreamWriter(path, options);
-        writer.Write(JsonSerializer.Serialize(this, _json));
+        writer.Write(IndentedJson.Write(this));
     }
 }

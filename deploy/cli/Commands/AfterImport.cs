@@ -32,24 +32,22 @@ internal static class AfterImport
     private static async Task<IReadOnlyDictionary<string, string?>?> WaitAsync(
         Installation installation, Guid importId, JsonNode summary, CancellationToken cancellation)
     {
-        IReadOnlyDictionary<string, string?>? reasons = null;
         if (FeatureReadiness.GetTrainers(summary) is not { Count: > 0 } wanted)
         {
-            return reasons;
+            return null;
         }
 
         try
         {
             Terminal.Write("Everything is sent. Models and forecasts follow; --no-training skips them.");
             using var client = new SystemClient(installation);
-            await Terminal.RunAsync("training", async report =>
-                reasons = await new FirstModels(client).WaitAsync(importId, wanted, report, cancellation));
+            return await Terminal.RunAsync(
+                "training", report => new FirstModels(client).WaitAsync(importId, wanted, report, cancellation));
         }
         catch (SetupException failure)
         {
             Terminal.Write($"{failure.Message} Run the import again to try once more: nothing counts twice.");
+            return null;
         }
-
-        return reasons;
     }
 }

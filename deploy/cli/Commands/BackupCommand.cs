@@ -26,13 +26,11 @@ internal static class BackupCommand
         {
             folder, secrets, scheduled,
         };
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(folder) is null ? result.GetValue(secrets) is not null : result.GetValue(scheduled))
-            {
-                result.AddError("--secrets needs a folder, and --scheduled takes none.");
-            }
-        });
+        command.Validators.Refuse(
+            result => result.GetValue(folder) is null
+                ? result.GetValue(secrets) is not null
+                : result.GetValue(scheduled),
+            "--secrets needs a folder, and --scheduled takes none.");
         command.SetAction((parsed, cancellation) => parsed.GetValue(scheduled)
             ? new BackupSchedule(FindBackup(), TimeProvider.System).RunAsync(Log, cancellation)
             : RunAsync(parsed.GetValue(folder), parsed.GetValue(secrets), cancellation));

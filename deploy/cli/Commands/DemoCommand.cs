@@ -1,6 +1,6 @@
 using System.CommandLine;
-using System.Text.Json;
 using Ecom.Cli.Demo;
+using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Cli.Simulator.Fashion;
 using Spectre.Console;
@@ -10,8 +10,6 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom demo</c></summary>
 internal static class DemoCommand
 {
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
-
     public static Command Create()
     {
         var shop = ShopOption.Create();
@@ -35,13 +33,9 @@ internal static class DemoCommand
         {
             shop, data, keepDates, json, seed, docker,
         };
-        command.Validators.Add(result =>
-        {
-            if (result.GetResult(shop) is not null && result.GetResult(data) is not null)
-            {
-                result.AddError("--shop cannot be combined with --data.");
-            }
-        });
+        command.Validators.Refuse(
+            result => result.GetResult(shop) is not null && result.GetResult(data) is not null,
+            "--shop cannot be combined with --data.");
         command.SetAction((parsed, cancellation) => RunAsync(
             new DemoOptions
             {
@@ -92,7 +86,7 @@ internal static class DemoCommand
 
         if (options.Json is { } path)
         {
-            await File.WriteAllTextAsync(path, JsonSerializer.Serialize(summary, _json), cancellation);
+            await File.WriteAllTextAsync(path, IndentedJson.Write(summary), cancellation);
         }
 
         return summary.History.AddsUp ? 0 : 1;

@@ -1,6 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Ecom.Cli.Doctor;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
@@ -12,12 +10,6 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom doctor</c></summary>
 internal static class DoctorCommand
 {
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
-    {
-        WriteIndented = true,
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
-    };
-
     public static Command Create()
     {
         var json = new Option<bool>("--json") { Description = "Prints JSON instead of text." };
@@ -75,15 +67,7 @@ internal static class DoctorCommand
         }
 
         var findings = await CheckAsync(servers, replicas, cancellation, FindDatabase(servers.Postgres));
-        if (json)
-        {
-            Terminal.Write(JsonSerializer.Serialize(findings, _json));
-        }
-        else
-        {
-            Print(findings);
-        }
-
+        Terminal.Show(findings, json, () => Print(findings));
         return findings.Any(finding => finding.Status == FindingStatus.Error) ? 1 : 0;
     }
 

@@ -20,7 +20,7 @@ internal static class DownCommand
         return command;
     }
 
-    private static async Task<int> RunAsync(bool purge, CancellationToken cancellation)
+    private static async Task RunAsync(bool purge, CancellationToken cancellation)
     {
         Installation.RequireLocal("down", "docker compose down or helm uninstall");
         if (InstalledPackage.Programs is not null && !Directory.Exists(Repository.MainInstance))
@@ -35,6 +35,5 @@ internal static class DownCommand
             await EcomSystem.RemoveAsync(Repository.FaultInstance, cancellation);
             await EcomSystem.RemoveAsync(Repository.ComparedInstance, cancellation);
         });
-        return 0;
     }
 }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
@@ -9,7 +8,6 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom errors</c></summary>
 internal static class ErrorsCommand
 {
-    private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
     private static readonly Option<string?> _service = new("--service") { Description = "Filters by service." };
     private static readonly Option<string?> _queue = new("--queue")
     {
@@ -42,13 +40,8 @@ internal static class ErrorsCommand
             Description = "Maximum messages per service, 1 to 500.",
             DefaultValueFactory = _ => 20,
         };
-        limit.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is < 1 or > 500)
-            {
-                result.AddError("--limit must be from 1 to 500.");
-            }
-        });
+        limit.Validators.Refuse(
+            result => result.GetValueOrDefault<int>() is < 1 or > 500, "--limit must be from 1 to 500.");
         var command = new Command("list", "Lists failed messages, newest first. Returns 1 if a service is down.")
         {
             _service, _queue, _type, state, limit, _json,
@@ -65,18 +58,9 @@ internal static class ErrorsCommand
         command.SetAction(async (parsed, cancellation) =>
         {
             using var client = Client();
-            var (service, detail) = await FindAsync(
-                new FailedMessages(client), parsed.GetValue(id), Filter(parsed), cancellation);
-            if (parsed.GetValue(_json))
-            {
-                Terminal.Write(detail.ToJsonString(_indented));
-            }
-            else
-            {
-                ErrorsDisplay.Show(service, detail);
-            }
-
-            return 0;
+            var (service, detail) = await new FailedMessages(client, Filter(parsed))
+                .FindAsync(parsed.GetValue(id), cancellation);
+            Terminal.Show(detail, parsed.GetValue(_json), () => ErrorsDisplay.Show(service, detail));
         });
         return command;
     }
@@ -89,20 +73,12 @@ internal static class ErrorsCommand
         {
             ids, all, _service, _queue, _type, _json,
         };
-        command.Validators.Add(result =>
-        {
-            if (result.GetResult(ids) is null && result.GetResult(all) is null && !HasFilter(result))
-            {
-                result.AddError("Specify ids, or --service, --queue or --type, or --all.");
-            }
-        });
-        command.SetAction((parsed, cancellation) => HandleAsync(
-            parsed,
-            parsed.GetValue(ids) ?? [],
-            "replayed",
-            (failed, service, id) => failed.ReplayAsync(service, id, cancellation),
-            (failed, service) => failed.ReplayAsync(service, Filter(parsed), cancellation),
-            cancellation));
+        command.Validators.Refuse(
+            result => result.GetResult(ids) is null
+                && new Option[] { all, _service, _queue, _type }.All(option => result.GetResult(option) is null),
+            "Specify ids, or --service, --queue or --type, or --all.");
+        command.SetAction(
+            (parsed, cancellation) => HandleAsync(parsed, parsed.GetValue(ids) ?? [], reason: null, cancellation));
         return command;
     }
 
@@ -118,21 +94,12 @@ internal static class ErrorsCommand
         {
             ids, reason, _service, _queue, _type, _json,
         };
-        command.Validators.Add(result =>
-        {
-            if (result.GetResult(ids) is null && result.GetResult(_queue) is null && result.GetResult(_type) is null)
-            {
-                result.AddError("Specify ids, or --queue or --type. --service alone would discard too much.");
-            }
-        });
-        command.SetAction((parsed, cancellation) => HandleAsync(
-            parsed,
-            parsed.GetValue(ids) ?? [],
-            "discarded",
-            (failed, service, id) => failed.DiscardAsync(service, id, parsed.GetValue(reason)!, cancellation),
-            (failed, service) =>
-                failed.DiscardAsync(service, Filter(parsed), parsed.GetValue(reason)!, cancellation),
-            cancellation));
+        command.Validators.Refuse(
+            result => result.GetResult(ids) is null
+                && new Option[] { _queue, _type }.All(option => result.GetResult(option) is null),
+            "Specify ids, or --queue or --type. --service alone would discard too much.");
+        command.SetAction((parsed, cancellation) =>
+            HandleAsync(parsed, parsed.GetValue(ids) ?? [], parsed.GetRequiredValue(reason), cancellation));
         return command;
     }
 
@@ -140,14 +107,14 @@ internal static class ErrorsCommand
         FailedFilter filter, string state, int limit, bool json, CancellationToken cancellation)
     {
         using var client = Client();
-        var failed = new FailedMessages(client);
+        var failed = new FailedMessages(client, filter);
         var pages = new Dictionary<string, JsonNode>();
         var unavailable = new Dictionary<string, string>();
-        foreach (var service in FailedMessages.GetServices(filter))
+        foreach (var service in failed.GetServices())
         {
             try
             {
-                pages[service] = await failed.ListAsync(service, filter, state, limit, cancellation);
+                pages[service] = await failed.ListAsync(service, state, limit, cancellation);
             }
             catch (SetupException failure)
             {
@@ -156,57 +123,35 @@ internal static class ErrorsCommand
             }
         }
 
-        if (json)
-        {
-            Terminal.Write(JsonSerializer.Serialize(new { services = pages, unanswered = unavailable }, _indented));
-        }
-        else
-        {
-            ErrorsDisplay.List(pages, unavailable, state);
-        }
-
+        Terminal.Show(
+            new { services = pages, unanswered = unavailable },
+            json,
+            () => ErrorsDisplay.List(pages, unavailable, state));
         return unavailable.Count == 0 ? 0 : 1;
     }
 
-    private static async Task<int> HandleAsync(
-        ParseResult parsed,
-        Guid[] ids,
-        string done,
-        Func<FailedMessages, string, Guid, Task> one,
-        Func<FailedMessages, string, Task<long>> many,
-        CancellationToken cancellation)
+    // Discards the messages if there is a reason, and otherwise replays them.
+    private static async Task HandleAsync(
+        ParseResult parsed, Guid[] ids, string? reason, CancellationToken cancellation)
     {
         using var client = Client();
-        var failed = new FailedMessages(client);
+        var failed = new FailedMessages(client, Filter(parsed));
         var counts = new Dictionary<string, long>();
         foreach (var id in ids)
         {
-            var (service, _) = await FindAsync(failed, id, Filter(parsed), cancellation);
-            await one(failed, service, id);
+            var (service, _) = await failed.FindAsync(id, cancellation);
+            await failed.HandleAsync(service, id, reason, cancellation);
             counts[service] = counts.GetValueOrDefault(service) + 1;
         }
 
-        foreach (var service in ids.Length > 0 ? [] : FailedMessages.GetServices(Filter(parsed)))
+        foreach (var service in ids.Length > 0 ? [] : failed.GetServices())
         {
-            counts[service] = await many(failed, service);
+            counts[service] = await failed.HandleAllAsync(service, reason, cancellation);
         }
 
-        if (parsed.GetValue(_json))
-        {
-            Terminal.Write(JsonSerializer.Serialize(counts, _indented));
-        }
-        else
-        {
-            ErrorsDisplay.Handled(counts, done);
-        }
-
-        return 0;
+        var done = reason is null ? "replayed" : "discarded";
+        Terminal.Show(counts, parsed.GetValue(_json), () => ErrorsDisplay.Handled(counts, done));
     }
-
-    private static async Task<(string Service, JsonNode Detail)> FindAsync(
-        FailedMessages failed, Guid id, FailedFilter filter, CancellationToken cancellation) =>
-        await failed.FindAsync(id, filter, cancellation)
-        ?? throw new SetupException($"No service has a failed message {id}. ./ecom errors list shows them.");
 
     private static FailedFilter Filter(ParseResult parsed) => new(
         parsed.GetValue(_service), GetOptional(parsed, _queue), GetOptional(parsed, _type));
@@ -214,11 +159,6 @@ internal static class ErrorsCommand
     // Not every subcommand has every option.
     private static string? GetOptional(ParseResult parsed, Option<string?> option) =>
         parsed.GetResult(option) is null ? null : parsed.GetValue(option);
-
-    private static bool HasFilter(System.CommandLine.Parsing.CommandResult result) =>
-        result.GetResult(_service) is not null
-        || result.GetResult(_queue) is not null
-        || result.GetResult(_type) is not null;
 
     private static Argument<Guid[]> Ids() => new("id")
     {

@@ -1,6 +1,6 @@
 using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Nodes;
+using Ecom.Cli.Infrastructure;
 using Spectre.Console;
 
 namespace Ecom.Cli.Commands;
@@ -9,7 +9,6 @@ namespace Ecom.Cli.Commands;
 internal static class ErrorsDisplay
 {
     private const int MaxErrorLength = 100;
-    private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
 
     public static void List(
         IReadOnlyDictionary<string, JsonNode> pages, IReadOnlyDictionary<string, string> unavailable, string state)
@@ -64,9 +63,9 @@ internal static class ErrorsDisplay
 
         AnsiConsole.Write(grid);
         Terminal.Write($"\nstack\n{detail["faultStack"]?.GetValue<string>() ?? "(none was seen)"}");
-        Terminal.Write($"\nheaders\n{detail["headers"]!.ToJsonString(_indented)}");
+        Terminal.Write($"\nheaders\n{IndentedJson.Write(detail["headers"])}");
         Terminal.Write($"\nbody ({detail["bodyBytes"]} bytes, {detail["contentType"] ?? "no content type"})");
-        Terminal.Write(detail["body"]?.ToJsonString(_indented) ?? detail["bodyText"]?.GetValue<string>() ?? "");
+        Terminal.Write(detail["body"] is { } body ? IndentedJson.Write(body) : (string?)detail["bodyText"] ?? "");
     }
 
     public static void Handled(IReadOnlyDictionary<string, long> counts, string done)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using Ecom.Cli.Import;
+using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
@@ -177,8 +178,7 @@ internal static class ImportCommand
 
         if (parsed.GetValue(_json) is { } json)
         {
-            ImportFiles.Write(json, _json.Name,
-                () => File.WriteAllText(json, JsonSerializer.Serialize(report, TransferDisplay.Json)));
+            ImportFiles.Write(json, _json.Name, () => File.WriteAllText(json, IndentedJson.Write(report)));
         }
     }
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json;
+using System.Text.Json.Nodes;
 using Ecom.Cli.Services;
 using Spectre.Console;
 
@@ -12,7 +12,6 @@ internal static class KeysCommand
     private const string Times = "a day such as 2030-06-30, a time such as 2030-06-30T12:00Z, or never";
 
     private static readonly string[] _timeFormats = ["yyyy-MM-dd", "yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
-    private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
     private static readonly Option<bool> _json = new("--json") { Description = "Prints JSON." };
     private static readonly Argument<string> _key = new("key") { Description = "The key's name or id." };
     private static readonly Option<string> _expires = new("--expires")
@@ -121,12 +120,11 @@ internal static class KeysCommand
     private static async Task ListAsync(KeyClient client, bool asJson, CancellationToken cancellation)
     {
         var keys = await client.ListAsync(cancellation);
-        if (asJson)
-        {
-            Terminal.Write(JsonSerializer.Serialize(keys, _indented));
-            return;
-        }
+        Terminal.Show(keys, asJson, () => Show(keys));
+    }
 
+    private static void Show(List<JsonNode> keys)
+    {
         var table = new Table().Border(TableBorder.Rounded).AddColumns("id", "name", "scopes", "status", "expires");
         foreach (var key in keys)
         {

@@ -29,7 +29,7 @@ internal static class LogsCommand
         return command;
     }
 
-    private static async Task<int> RunAsync(string? name, bool follow, int lines, CancellationToken cancellation)
+    private static async Task RunAsync(string? name, bool follow, int lines, CancellationToken cancellation)
     {
         Installation.RequireLocal("logs", "docker compose logs or kubectl logs");
         var instance = new InstanceDirectory(Repository.MainInstance);
@@ -57,8 +57,6 @@ internal static class LogsCommand
                 positions[path] = ShowNew(path, positions[path], name is null);
             }
         }
-
-        return 0;
     }
 
     private static long Show(string path, int lines, bool prefixed)

@@ -67,9 +67,8 @@ internal static class PackCommand
 
     private static async Task BuildImagesAsync(ImageBuild build, CancellationToken cancellation)
     {
-        IReadOnlyList<string> images = [];
-        await Terminal.RunAsync(
-            "building", async report => images = await build.RunAsync(Repository.Root, report, cancellation));
+        var images = await Terminal.RunAsync(
+            "building", report => build.RunAsync(Repository.Root, report, cancellation));
         Terminal.Write("The images are built. To publish them:");
         foreach (var image in images)
         {
@@ -80,8 +79,7 @@ internal static class PackCommand
     private static async Task PackAsync(string target, Release release, bool deep, CancellationToken cancellation)
     {
         var started = Stopwatch.GetTimestamp();
-        IReadOnlyList<string> packages = [];
-        await Terminal.RunAsync("packing", async report => packages = await new Packager(
+        var packages = await Terminal.RunAsync("packing", report => new Packager(
             new PackOptions { Folder = target, Deep = deep }, release, report).RunAsync(cancellation));
         foreach (var package in packages)
         {

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Net.Http.Headers;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
@@ -13,7 +12,6 @@ internal static class PlanCommand
 {
     private const int MaxListed = 20;
 
-    private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
     private static readonly TimeSpan _timeout = TimeSpan.FromMinutes(10);
 
     private static readonly Argument<FileInfo> _file = new("file")
@@ -139,23 +137,14 @@ internal static class PlanCommand
 
         using var system = new SystemClient(Installation.Resolve()) { Timeout = _timeout };
         using var sheet = new StreamContent(file.OpenRead()) { Headers = { ContentType = type } };
-        JsonNode response = null!;
 
         // Plans replace earlier ones. Market prices are appended.
-        async Task Send() => response = (await (what == "market-prices"
-            ? system.PostAsync("forecasting", $"/v1/{what}?{formats}", sheet, cancellation)
-            : system.PutAsync("forecasting", $"/v1/{what}?{formats}", sheet, cancellation)))!;
-        if (json)
-        {
-            await Send();
-            Terminal.Write(response.ToJsonString(_indented));
-        }
-        else
-        {
-            await Terminal.RunAsync($"Sending {file.Name}", _ => Send());
-            Show(what, response);
-        }
-
+        var method = what == "market-prices" ? HttpMethod.Post : HttpMethod.Put;
+        var response = (await Terminal.RunAsync(
+            $"Sending {file.Name}",
+            _ => system.ChangeAsync(method, "forecasting", $"/v1/{what}?{formats}", sheet, cancellation),
+            silent: json))!;
+        Terminal.Show(response, json, () => Show(what, response));
         return response["wrong"]!.AsArray().Count == 0 ? 0 : 1;
     }
 

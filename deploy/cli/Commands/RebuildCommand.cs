@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
 using Spectre.Console;
@@ -9,8 +8,6 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom rebuild</c></summary>
 internal static class RebuildCommand
 {
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
-
     private static readonly Argument<string> _service = new("service")
     {
         Description = $"One of: {string.Join(", ", Rebuild.Services)}.",
@@ -39,24 +36,14 @@ internal static class RebuildCommand
         {
             _service, _verify, _fromLog, _asJson,
         };
-        command.Validators.Add(result =>
-        {
-            var service = result.GetValue(_service);
-            if (result.GetResult(_verify) is not null && !Rebuild.Comparable.Contains(service))
-            {
-                result.AddError($"--verify compares {string.Join(" and ", Rebuild.Comparable)} only.");
-            }
-
-            if (result.GetValue(_verify) is < 1 or > 100_000)
-            {
-                result.AddError("--verify must be 1 to 100000.");
-            }
-
-            if (result.GetValue(_fromLog) && service != "feature-store")
-            {
-                result.AddError("--from-log is for feature-store; fraud always reads the log.");
-            }
-        });
+        command.Validators.Refuse(
+            result => result.GetResult(_verify) is not null && !Rebuild.Comparable.Contains(result.GetValue(_service)),
+            $"--verify compares {string.Join(" and ", Rebuild.Comparable)} only.");
+        command.Validators.Refuse(
+            result => result.GetValue(_verify) is < 1 or > 100_000, "--verify must be 1 to 100000.");
+        command.Validators.Refuse(
+            result => result.GetValue(_fromLog) && result.GetValue(_service) != "feature-store",
+            "--from-log is for feature-store; fraud always reads the log.");
         command.SetAction(RunAsync);
         return command;
     }
@@ -67,22 +54,12 @@ internal static class RebuildCommand
         var service = parsed.GetValue(_service)!;
         var verify = parsed.GetResult(_verify) is null ? 0 : parsed.GetValue(_verify) ?? Rebuild.DefaultVerified;
         var isJson = parsed.GetValue(_asJson);
-        RebuildResult? result = null;
-        if (isJson)
-        {
-            result = await RunAsync(_ => { });
-            Terminal.Write(JsonSerializer.Serialize(result, _json));
-        }
-        else
-        {
-            await Terminal.RunAsync($"rebuilding {service}", async report => result = await RunAsync(report));
-            Show(result!, verify > 0);
-        }
-
-        return result!.Differing is > 0 ? 1 : 0;
-
-        Task<RebuildResult> RunAsync(Action<string> report) => new Rebuild(client, report).RunAsync(
-            service, verify, parsed.GetValue(_fromLog), cancellation);
+        var result = await Terminal.RunAsync(
+            $"rebuilding {service}",
+            report => new Rebuild(client, report).RunAsync(service, verify, parsed.GetValue(_fromLog), cancellation),
+            silent: isJson);
+        Terminal.Show(result, isJson, () => Show(result, verify > 0));
+        return result.Differing is > 0 ? 1 : 0;
     }
 
     private static void Show(RebuildResult result, bool isVerified)

@@ -55,7 +55,7 @@ internal static class RestoreCommand
         return command;
     }
 
-    private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
+    private static async Task RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
         var folder = BackupCommand.NormalisePath(parsed.GetValue(_folder)!);
         var secrets = parsed.GetValue(_secrets);
@@ -72,13 +72,11 @@ internal static class RestoreCommand
             WithoutSecrets = parsed.GetValue(_withoutSecrets),
             SecretsOnly = parsed.GetValue(_secretsOnly),
         };
-        var result = "";
-        await Terminal.RunAsync("restoring", async report => result = await (
+        var result = await Terminal.RunAsync("restoring", report =>
             parsed.GetValue(_check) ? CheckAsync(folder, options, report, cancellation)
             : ContainerFiles.FromEnvironment() is { } files ? RestoreAsync(files, folder, options, report, cancellation)
-            : RestoreLocalAsync(folder, options, report, cancellation)));
+            : RestoreLocalAsync(folder, options, report, cancellation));
         Terminal.Write(result);
-        return 0;
     }
 
     private static async Task<string> CheckAsync(

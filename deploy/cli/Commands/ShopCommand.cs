@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Services;
@@ -10,8 +9,6 @@ namespace Ecom.Cli.Commands;
 /// <summary><c>./ecom shop</c></summary>
 internal static class ShopCommand
 {
-    private static readonly JsonSerializerOptions _indented = new() { WriteIndented = true };
-
     private static readonly Option<bool> _json = new("--json") { Description = "Prints JSON." };
 
     public static Command Create()
@@ -37,7 +34,7 @@ internal static class ShopCommand
         return command;
     }
 
-    private static async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
+    private static async Task RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
         using var system = new SystemClient(Installation.Resolve());
         var shop = await system.GetAsync<JsonObject>("ingestion", "/v1/shop", cancellation);
@@ -47,28 +44,23 @@ internal static class ShopCommand
             shop = (await system.PutAsync("ingestion", "/v1/shop", shop, cancellation))!.AsObject();
         }
 
-        Show(shop, parsed.GetValue(_json));
-        if (!parsed.GetValue(_json) && (bool?)shop["currencyChosen"] is false)
+        Terminal.Show(shop, parsed.GetValue(_json), () =>
         {
-            Terminal.Write("Nobody has chosen the currency yet. Choose it with --currency.");
-        }
+            Show(shop);
+            if ((bool?)shop["currencyChosen"] is false)
+            {
+                Terminal.Write("Nobody has chosen the currency yet. Choose it with --currency.");
+            }
 
-        if (!parsed.GetValue(_json) && !JsonNode.DeepEquals(events, shop["events"]))
-        {
-            Terminal.Write("The feature store and fraud now restart. ./ecom status shows when they are ready.");
-        }
-
-        return 0;
+            if (!JsonNode.DeepEquals(events, shop["events"]))
+            {
+                Terminal.Write("The feature store and fraud now restart. ./ecom status shows when they are ready.");
+            }
+        });
     }
 
-    private static void Show(JsonObject shop, bool json)
+    private static void Show(JsonObject shop)
     {
-        if (json)
-        {
-            Terminal.Write(shop.ToJsonString(_indented));
-            return;
-        }
-
         var table = new Table().Border(TableBorder.Rounded).HideHeaders().AddColumns("", "");
         foreach (var (_, field, label) in ShopCommandOptions.Texts)
         {

@@ -56,26 +56,16 @@ internal static class SimulateCommand
         {
             _shop, _customers, _days, _seed, _rate, _live, _onTop, _url, _key, _json,
         };
-        command.Validators.Add(result =>
-        {
-            var minDays = result.GetValue(_onTop) ? 1 : 14;
-            Require(result.GetValue(_customers) is not < 10, "--customers must be at least 10.");
-            Require(
-                result.GetValue(_days) is not { } days || days >= minDays, $"--days must be at least {minDays}.");
-            Require(result.GetValue(_live) is not <= 0, "--live must be positive.");
-            Require(result.GetValue(_rate) is not <= 0, "--rate must be positive.");
-            Require(
-                result.GetResult(_shop) is null || (!result.GetValue(_onTop) && result.GetValue(_live) is null),
-                "--live and --on-top continue the shop that was loaded last. Leave out --shop.");
-
-            void Require(bool condition, string message)
-            {
-                if (!condition)
-                {
-                    result.AddError(message);
-                }
-            }
-        });
+        var rules = command.Validators;
+        rules.Refuse(result => result.GetValue(_customers) < 10, "--customers must be at least 10.");
+        rules.Refuse(result => result.GetValue(_onTop) && result.GetValue(_days) < 1, "--days must be at least 1.");
+        rules.Refuse(result => !result.GetValue(_onTop) && result.GetValue(_days) < 14, "--days must be at least 14.");
+        rules.Refuse(result => result.GetValue(_live) <= 0, "--live must be positive.");
+        rules.Refuse(result => result.GetValue(_rate) <= 0, "--rate must be positive.");
+        rules.Refuse(
+            result => result.GetResult(_shop) is not null
+                && (result.GetValue(_onTop) || result.GetValue(_live) is not null),
+            "--live and --on-top continue the shop that was loaded last. Leave out --shop.");
         command.SetAction(RunAsync);
         return command;
     }

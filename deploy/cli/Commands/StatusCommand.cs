@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json;
 using Ecom.Cli.Services;
 using Spectre.Console;
 
@@ -10,7 +9,6 @@ namespace Ecom.Cli.Commands;
 internal static class StatusCommand
 {
     private const double BytesPerMegabyte = 1024 * 1024;
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
     public static Command Create()
     {
@@ -28,11 +26,7 @@ internal static class StatusCommand
             ? await new EcomSystem(instance).StatusAsync(cancellation)
             : await Task.WhenAll(ServiceDefinition.All.Select(
                 service => ServiceProbe.ReadAsync(installation, service.Name, cancellation)));
-        if (json)
-        {
-            Terminal.Write(JsonSerializer.Serialize(processes, _json));
-        }
-        else
+        Terminal.Show(processes, json, () =>
         {
             AnsiConsole.Write(installation.Local is null ? RemoteTable(processes) : LocalTable(processes));
             foreach (var note in processes.SelectMany(
@@ -41,8 +35,7 @@ internal static class StatusCommand
             {
                 AnsiConsole.MarkupLineInterpolated($"[yellow]{note}[/]");
             }
-        }
-
+        });
         return processes.All(process => process.Ready || process.Kind == "server") ? 0 : 1;
     }
 

@@ -71,6 +71,29 @@ internal static class Terminal
         }
     }
 
+    /// <summary>Runs a long operation that has a result. A silent one prints nothing, for JSON output.</summary>
+    public static async Task<T> RunAsync<T>(string title, Func<Action<string>, Task<T>> work, bool silent = false)
+    {
+        T result = default!;
+        await (silent ? WorkAsync(_ => { }) : RunAsync(title, WorkAsync));
+        return result;
+
+        async Task WorkAsync(Action<string> report) => result = await work(report);
+    }
+
+    /// <summary>Writes a result as JSON, or else shows it for people.</summary>
+    public static void Show<T>(T result, bool json, Action show)
+    {
+        if (json)
+        {
+            Write(IndentedJson.Write(result));
+        }
+        else
+        {
+            show();
+        }
+    }
+
     /// <summary>Writes a line without markup or wrapping.</summary>
     public static void Write(string line) => AnsiConsole.Profile.Out.Writer.WriteLine(line);
 }

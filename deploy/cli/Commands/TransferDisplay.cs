@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Text.Json;
 using Ecom.Import.Sending;
 using Spectre.Console;
 
@@ -10,9 +9,6 @@ namespace Ecom.Cli.Commands;
 internal static class TransferDisplay
 {
     private static readonly TimeSpan _lineInterval = TimeSpan.FromSeconds(5);
-
-    /// <summary>The serializer options for reports.</summary>
-    public static JsonSerializerOptions Json { get; } = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
     /// <summary>
     /// Runs a transfer. Shows a progress bar on a terminal, plain lines elsewhere, and nothing for JSON output.
@@ -33,11 +29,7 @@ internal static class TransferDisplay
     /// <returns>The exit code: 0 if everything is accounted for.</returns>
     public static int Show(ImportReport report, bool json)
     {
-        if (json)
-        {
-            AnsiConsole.Profile.Out.Writer.WriteLine(JsonSerializer.Serialize(report, Json));
-        }
-        else
+        Terminal.Show(report, json, () =>
         {
             AnsiConsole.Write(ReportTable.Create(report));
             var seconds = report.Seconds.ToString("0.0", CultureInfo.InvariantCulture);
@@ -46,8 +38,7 @@ internal static class TransferDisplay
             {
                 AnsiConsole.MarkupLineInterpolated($"All dates were moved by {report.ShiftDays:+0;-0} days.");
             }
-        }
-
+        });
         return report.AddsUp ? 0 : 1;
     }
 

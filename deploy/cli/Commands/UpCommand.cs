@@ -37,7 +37,7 @@ internal static class UpCommand
         return command;
     }
 
-    private static async Task<int> RunAsync(UpOptions options, CancellationToken cancellation)
+    private static async Task RunAsync(UpOptions options, CancellationToken cancellation)
     {
         Installation.RequireLocal("up", "docker compose up or helm upgrade");
         var system = EcomSystem.FromCheckout();
@@ -56,6 +56,5 @@ internal static class UpCommand
         }
 
         AnsiConsole.MarkupLine("Everything is ready. [grey]./ecom status · ./ecom logs · ./ecom down[/]");
-        return 0;
     }
 }

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 using Ecom.Cli.Services;
 using Ecom.Cli.Verify;
 
@@ -12,12 +10,6 @@ internal static class VerifyCommand
 {
     private const int DefaultSample = 300;
     private const int MaxShown = 50;
-
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web)
-    {
-        WriteIndented = true,
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
-    };
 
     public static Command Create()
     {
@@ -33,20 +25,10 @@ internal static class VerifyCommand
         {
             sample, all, json,
         };
-        sample.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1)
-            {
-                result.AddError("--sample must be at least 1.");
-            }
-        });
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(all) && result.GetResult(sample) is { Implicit: false })
-            {
-                result.AddError("--all cannot be combined with --sample.");
-            }
-        });
+        sample.Validators.Refuse(result => result.GetValueOrDefault<int>() < 1, "--sample must be at least 1.");
+        command.Validators.Refuse(
+            result => result.GetValue(all) && result.GetResult(sample) is { Implicit: false },
+            "--all cannot be combined with --sample.");
         command.SetAction((parsed, cancellation) => RunAsync(
             parsed.GetValue(all) ? null : parsed.GetValue(sample), parsed.GetValue(json), cancellation));
         return command;
@@ -55,20 +37,10 @@ internal static class VerifyCommand
     private static async Task<int> RunAsync(int? sample, bool isJson, CancellationToken cancellation)
     {
         var verification = new Verification(Installation.Resolve(), TimeProvider.System);
-        VerificationResult? result = null;
-        if (isJson)
-        {
-            result = await verification.RunAsync(sample, _ => { }, cancellation);
-            Terminal.Write(JsonSerializer.Serialize(result, _json));
-        }
-        else
-        {
-            await Terminal.RunAsync(
-                "verifying", async report => result = await verification.RunAsync(sample, report, cancellation));
-            Show(result!);
-        }
-
-        return result!.Differences.Count == 0 ? 0 : 1;
+        var result = await Terminal.RunAsync(
+            "verifying", report => verification.RunAsync(sample, report, cancellation), silent: isJson);
+        Terminal.Show(result, isJson, () => Show(result));
+        return result.Differences.Count == 0 ? 0 : 1;
     }
 
     private static void Show(VerificationResult result)

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Ecom.Cli.Infrastructure;
 
 namespace Ecom.Cli.Import;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using Ecom.Cli.Infrastructure;
 using Ecom.Import.Mappings;
 using Ecom.Import.Reading;
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Simulator;
 using Ecom.Import.Products;
 using Ecom.Import.Reading;

@@ -43,7 +43,7 @@ internal sealed class ShopSender(IngestionGateway gateway)
         });
     }
 
-    private static Tally Count(IEnumerable<ItemResult> results)
+    public static Tally Count(IEnumerable<ItemResult> results)
     {
         var tally = new Tally();
         foreach (var result in results)

@@ -144,14 +144,8 @@ internal sealed class SimulationRun(IngestionGateway gateway, TimeProvider time,
             {
                 var size = Math.Min(due - sent, EventBatches.MaxEvents);
                 var batch = events.Skip(sent).Take(size).Select(write).ToArray();
-                var tally = new Tally();
-                foreach (var result in await gateway.SendEventsAsync(batch, cancellation))
-                {
-                    tally.Count(result, lines: 0);
-                }
-
+                finished(ShopSender.Count(await gateway.SendEventsAsync(batch, cancellation)));
                 sent += batch.Length;
-                finished(tally);
             }
         }
     }

@@ -47,9 +47,6 @@ internal sealed class BiLogin(NpgsqlConnection administrator, string database = 
             cancellation);
     }
 
-    private async Task RunAsync(string sql, CancellationToken cancellation)
-    {
-        await using var command = new NpgsqlCommand(sql, administrator);
-        await command.ExecuteNonQueryAsync(cancellation);
-    }
+    private Task RunAsync(string sql, CancellationToken cancellation) =>
+        ServiceDatabase.RunAsync(administrator, sql, cancellation);
 }

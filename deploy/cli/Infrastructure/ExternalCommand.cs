@@ -26,27 +26,17 @@ internal static class ExternalCommand
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
         start.RedirectStandardInput = true;
-        using var process = new Process { StartInfo = start };
+        using var process = Start(start);
+        process.StandardInput.Close();
         var lines = new List<string>();
-        void Collect(object sender, DataReceivedEventArgs line)
-        {
-            if (line.Data is null)
-            {
-                return;
-            }
-
-            lock (lines)
-            {
-                lines.Add(line.Data);
-                onLine(line.Data);
-            }
-        }
-
-        process.OutputDataReceived += Collect;
-        process.ErrorDataReceived += Collect;
-        Start(process);
         try
         {
+            await foreach (var line in process.ReadAllLinesAsync(cancellation))
+            {
+                lines.Add(line.Content);
+                onLine(line.Content);
+            }
+
             await process.WaitForExitAsync(cancellation);
         }
         catch (OperationCanceledException)
@@ -74,19 +64,15 @@ internal static class ExternalCommand
     public static string Tail(string text, int lines = LinesShownOnFailure) =>
         string.Join('\n', text.TrimEnd().Split('\n').TakeLast(lines));
 
-    private static void Start(Process process)
+    private static Process Start(ProcessStartInfo start)
     {
         try
         {
-            process.Start();
+            return Process.Start(start)!;
         }
         catch (Win32Exception failure)
         {
-            throw new SetupException($"Cannot start {process.StartInfo.FileName}: {failure.Message}", failure);
+            throw new SetupException($"Cannot start {start.FileName}: {failure.Message}", failure);
         }
-
-        process.StandardInput.Close();
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
     }
 }

@@ -15,7 +15,6 @@ internal sealed class InstanceDirectory
         "addresses.json",
     ];
 
-    private static readonly JsonSerializerOptions _json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
     private static readonly TimeSpan _lockPoll = TimeSpan.FromMilliseconds(200);
     private readonly Lock _secretsLock = new();
 
@@ -114,7 +113,7 @@ internal sealed class InstanceDirectory
         var path = Path.Combine(Root, relative);
         try
         {
-            return File.Exists(path) ? JsonSerializer.Deserialize<T>(File.ReadAllText(path), _json) : null;
+            return File.Exists(path) ? IndentedJson.Read<T>(File.ReadAllText(path)) : null;
         }
         catch (JsonException error)
         {
@@ -126,26 +125,12 @@ internal sealed class InstanceDirectory
     }
 
     /// <summary>Writes an owner-only file atomically.</summary>
-    public void Save<T>(string relative, T value) => WritePrivate(relative, JsonSerializer.Serialize(value, _json));
+    public void Save<T>(string relative, T value) => WritePrivate(relative, IndentedJson.Write(value));
 
     public string WritePrivate(string relative, string text)
     {
         var path = Path.Combine(Root, relative);
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.Create,
-            Access = FileAccess.Write,
-            UnixCreateMode = OwnerOnly,
-        };
-        using (var file = new FileStream(path + ".new", options))
-        {
-            // Without the flush, a power cut may leave the file empty: passwords and the privacy key would be lost.
-            file.Write(Encoding.UTF8.GetBytes(text));
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(path + ".new", path, overwrite: true);
+        AtomicFile.Write(path, file => file.Write(Encoding.UTF8.GetBytes(text)));
         return path;
     }
 

@@ -83,18 +83,9 @@ internal sealed class InstanceProcesses(string instance)
             .Sum(line => 1024 * long.Parse(line["Pss:".Length..^"kB".Length], CultureInfo.InvariantCulture));
     }
 
-    public static long MemoryBytes(int processId)
-    {
-        try
-        {
-            var pages = File.ReadAllText($"/proc/{processId}/statm").Split(' ')[1];
-            return long.Parse(pages, CultureInfo.InvariantCulture) * Environment.SystemPageSize;
-        }
-        catch (IOException)
-        {
-            return 0;
-        }
-    }
+    public static long MemoryBytes(int processId) => TryRead(processId, "statm").Split(' ') is [_, var pages, ..]
+        ? long.Parse(pages, CultureInfo.InvariantCulture) * Environment.SystemPageSize
+        : 0;
 
     /// <returns>
     /// The id of the process or of its supervisor. The wrapping shell and <c>setsid</c> use exec, so the id does not

@@ -189,7 +189,7 @@ internal static class ServiceDatabase
         return await command.ExecuteScalarAsync(cancellation) is not null;
     }
 
-    private static async Task RunAsync(NpgsqlConnection connection, string statement, CancellationToken cancellation)
+    public static async Task RunAsync(NpgsqlConnection connection, string statement, CancellationToken cancellation)
     {
         await using var command = new NpgsqlCommand(statement, connection);
         await command.ExecuteNonQueryAsync(cancellation);

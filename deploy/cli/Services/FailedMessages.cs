@@ -10,15 +10,15 @@ namespace Ecom.Cli.Services;
 internal sealed record FailedFilter(string? Service, string? Queue, string? Type);
 
 /// <summary>Manages the failed messages of the running services through their <c>/v1/errors</c> routes.</summary>
-internal sealed class FailedMessages(SystemClient client)
+internal sealed class FailedMessages(SystemClient client, FailedFilter filter)
 {
     // The console consumes nothing.
     private static readonly string[] _services =
         [.. ServiceDefinition.All.Select(service => service.Name).Where(name => name != "console")];
 
-    /// <summary>Returns the names of the services that match a filter, in display order.</summary>
+    /// <summary>Returns the names of the services that match the filter, in display order.</summary>
     /// <exception cref="SetupException">No such service.</exception>
-    public static IReadOnlyList<string> GetServices(FailedFilter filter)
+    public IReadOnlyList<string> GetServices()
     {
         if (filter.Service is { } service)
         {
@@ -35,8 +35,7 @@ internal sealed class FailedMessages(SystemClient client)
     }
 
     /// <summary>Returns the newest failed messages of a service and the counts of all matches.</summary>
-    public async Task<JsonNode> ListAsync(
-        string service, FailedFilter filter, string state, int limit, CancellationToken cancellation)
+    public async Task<JsonNode> ListAsync(string service, string state, int limit, CancellationToken cancellation)
     {
         var path = $"/v1/errors?state={Uri.EscapeDataString(state)}&limit={limit}";
         path += filter.Queue is { } queue ? $"&queue={Uri.EscapeDataString(queue)}" : "";
@@ -44,11 +43,11 @@ internal sealed class FailedMessages(SystemClient client)
         return await client.GetAsync<JsonNode>(service, path, cancellation);
     }
 
-    /// <summary>Returns the details of a message and its service; null if no service has it.</summary>
-    public async Task<(string Service, JsonNode Detail)?> FindAsync(
-        Guid id, FailedFilter filter, CancellationToken cancellation)
+    /// <summary>Returns the details of a message and its service.</summary>
+    /// <exception cref="SetupException">No service has it.</exception>
+    public async Task<(string Service, JsonNode Detail)> FindAsync(Guid id, CancellationToken cancellation)
     {
-        foreach (var service in GetServices(filter))
+        foreach (var service in GetServices())
         {
             if (await client.GetAsync(service, $"/v1/errors/{id}", cancellation) is { } detail)
             {
@@ -56,34 +55,24 @@ internal sealed class FailedMessages(SystemClient client)
             }
         }
 
-        return null;
+        throw new SetupException($"No service has a failed message {id}. ./ecom errors list shows them.");
     }
 
-    /// <summary>Returns a message to its queue.</summary>
-    public async Task ReplayAsync(string service, Guid id, CancellationToken cancellation) =>
-        await client.PostAsync(service, $"/v1/errors/{id}/replay", null, cancellation);
+    /// <summary>Discards a message for a reason, or without one returns it to its queue.</summary>
+    public Task HandleAsync(string service, Guid id, string? reason, CancellationToken cancellation) => reason is null
+        ? client.PostAsync(service, $"/v1/errors/{id}/replay", null, cancellation)
+        : client.PostAsync(service, $"/v1/errors/{id}/discard", new { reason }, cancellation);
 
-    /// <summary>Returns the parked messages of a service to their queues.</summary>
-    /// <returns>The number of messages replayed.</returns>
-    public Task<long> ReplayAsync(string service, FailedFilter filter, CancellationToken cancellation) => RepeatAsync(
-        service, filter, "/v1/errors/replay", new { queue = filter.Queue, type = filter.Type }, cancellation);
-
-    /// <summary>Discards a parked message.</summary>
-    public async Task DiscardAsync(string service, Guid id, string reason, CancellationToken cancellation) =>
-        await client.PostAsync(service, $"/v1/errors/{id}/discard", new { reason }, cancellation);
-
-    /// <summary>Discards the parked messages of a service.</summary>
-    /// <returns>The number of messages discarded.</returns>
-    public Task<long> DiscardAsync(
-        string service, FailedFilter filter, string reason, CancellationToken cancellation) => RepeatAsync(
-        service, filter, "/v1/errors/discard", new { queue = filter.Queue, type = filter.Type, reason }, cancellation);
-
-    // Each request handles a limited number. Stop at the initial count, so that messages that fail again do not cause
-    // an endless loop.
-    private async Task<long> RepeatAsync(
-        string service, FailedFilter filter, string path, object body, CancellationToken cancellation)
+    /// <summary>Discards the parked messages of a service for a reason, or without one replays them.</summary>
+    /// <returns>The number of messages.</returns>
+    public async Task<long> HandleAllAsync(string service, string? reason, CancellationToken cancellation)
     {
-        var page = await ListAsync(service, filter, "parked", limit: 1, cancellation);
+        var path = reason is null ? "/v1/errors/replay" : "/v1/errors/discard";
+        object body = reason is null ? new { filter.Queue, filter.Type } : new { filter.Queue, filter.Type, reason };
+
+        // Each request handles a limited number. Stop at the initial count, so that messages that fail again do not
+        // cause an endless loop.
+        var page = await ListAsync(service, "parked", limit: 1, cancellation);
         var all = page["counts"]!.AsArray().Sum(count => count!["messages"]!.GetValue<long>());
         var handled = 0L;
         for (var now = 1L; now > 0 && handled < all; handled += now)

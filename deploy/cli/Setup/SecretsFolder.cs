@@ -20,8 +20,6 @@ internal sealed class SecretsFolder(string path)
     public const string DatabaseFileName = "DATABASE";
     public const string IdName = "INSTALLATION";
 
-    private static readonly JsonSerializerOptions _json = new() { WriteIndented = true };
-
     public string Root { get; } = Path.GetFullPath(path);
 
     /// <summary>The value of <c>Privacy:HashKey</c>, in Base64.</summary>
@@ -139,7 +137,7 @@ internal sealed class SecretsFolder(string path)
 
         // The hashes come first, because a plain-text key without its hash counts as revoked.
         Write(KeyFileName, keyFile);
-        Write(ClearKeysName, JsonSerializer.Serialize(new SortedDictionary<string, string>(clear), _json));
+        Write(ClearKeysName, IndentedJson.Write(new SortedDictionary<string, string>(clear)));
         Set(KeyFileName, keyFile);
         Set(ClearKeysName, Read(ClearKeysName)!);
         Set("ECOM_KEY", clear["admin"]);

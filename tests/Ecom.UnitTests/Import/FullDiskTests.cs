@@ -1,4 +1,5 @@
 using Ecom.Cli.Import;
+using Ecom.Cli.Infrastructure;
 using Ecom.Import.Reading;
 
 namespace Ecom.UnitTests.Import;

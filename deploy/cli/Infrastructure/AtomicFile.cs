@@ -1,4 +1,4 @@
-namespace Ecom.Cli.Import;
+namespace Ecom.Cli.Infrastructure;
 
 /// <summary>Writes a file completely or not at all.</summary>
 internal static class AtomicFile
@@ -10,7 +10,8 @@ internal static class AtomicFile
     public static void Replace(string path, Action<Stream> write, string? option = null) =>
         ImportFiles.Write(path, option, () => Write(path, write));
 
-    private static void Write(string path, Action<Stream> write)
+    /// <summary>Replaces a file in the same way, but leaves the failures of the file system to the caller.</summary>
+    public static void Write(string path, Action<Stream> write)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
         var options = new FileStreamOptions
@@ -23,6 +24,7 @@ internal static class AtomicFile
         {
             using (var file = new FileStream(path + ".new", options))
             {
+                // Without the flush, a power cut may leave the file empty.
                 write(file);
                 file.Flush(flushToDisk: true);
             }
