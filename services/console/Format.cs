@@ -77,6 +77,8 @@ public sealed partial class Format(Shop shop, TimeProvider clock)
 
     public DateTimeOffset ToLocal(DateTimeOffset at) => TimeZoneInfo.ConvertTime(at, shop.TimeZone);
 
+    public DateOnly GetDay(DateTimeOffset at) => DateOnly.FromDateTime(ToLocal(at).DateTime);
+
     /// <summary>Returns the instant at which a day of the shop begins.</summary>
     public DateTimeOffset GetStart(DateOnly day) =>
         new(day, TimeOnly.MinValue, shop.TimeZone.GetUtcOffset(day.ToDateTime(TimeOnly.MinValue)));

@@ -31,7 +31,7 @@ internal static class AddressExtensions
 
     /// <summary>Sets or removes a filter, and returns all tables to their first page.</summary>
     public static void SetQuery(this NavigationManager navigation, string name, string? value) =>
-        navigation.NavigateTo(navigation.GetAddress((name, string.IsNullOrWhiteSpace(value) ? null : value.Trim())));
+        navigation.NavigateTo(navigation.GetAddress((name, FormInput.NullIfEmpty(value))));
 
     /// <summary>Returns the page's address with other filters, and with all tables on their first page.</summary>
     public static string GetAddress(this NavigationManager navigation, params (string Name, object? Value)[] filters)

@@ -39,8 +39,8 @@ internal static class MatchingTracesQuery
             order by newest_at desc, by_link
             limit @Limit
         )
-        select n.trace_id, n.by_link, t.started_at, t.duration_us, t.span_count, t.error_count, t.services,
-               r.name as root_name, r.service as root_service
+        select n.trace_id, n.by_link, t.started_at, t.duration_us::float8 / 1000 as duration_ms,
+               t.span_count as spans, t.error_count as errors, t.services, r.name, r.service
         from newest n
         cross join lateral (
             select min(s.started_at) as started_at,
@@ -65,10 +65,10 @@ internal static class MatchingTracesQuery
     /// <summary>
     /// Returns the traces of the newest matching spans, up to the given number of spans, newest first.
     /// </summary>
-    public static async Task<IReadOnlyList<TraceSummary>> FindAsync(
+    public static async Task<IReadOnlyList<TraceSummaryResponse>> FindAsync(
         NpgsqlDataSource database, ErasedIds ids, TraceQuery query, int maxSpans, CancellationToken cancellation)
     {
-        return await database.QueryAsync<TraceSummary>(
+        return await database.QueryAsync<TraceSummaryResponse>(
             Sql,
             new
             {

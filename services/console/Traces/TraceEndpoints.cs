@@ -1,3 +1,4 @@
+using Ecom.Console.Components;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
@@ -82,18 +83,18 @@ internal static class TraceEndpoints
         var found = await reader.SearchAsync(
             new TraceQuery
             {
-                Id = TraceQuery.NullIfEmpty(id),
+                Id = FormInput.NullIfEmpty(id),
                 Failed = failed,
                 MinDurationUs = (long?)(minDurationMs * 1_000),
-                OrderId = TraceQuery.NullIfEmpty(orderId),
-                CustomerId = TraceQuery.NullIfEmpty(customerId),
-                Service = TraceQuery.NullIfEmpty(service),
+                OrderId = FormInput.NullIfEmpty(orderId),
+                CustomerId = FormInput.NullIfEmpty(customerId),
+                Service = FormInput.NullIfEmpty(service),
                 From = from,
                 To = to,
                 Limit = limit,
             },
             cancellation);
-        return TypedResults.Ok(new TraceListResponse { Traces = [.. found.Select(TraceSummaryResponse.From)] });
+        return TypedResults.Ok(new TraceListResponse { Traces = found });
     }
 
     private static async Task<Ok<IReadOnlyList<string>>> ListTraceServices(

@@ -31,32 +31,4 @@ internal sealed record TraceQuery
 
     /// <summary>The maximum number of traces, from 1 to 200.</summary>
     public required int Limit { get; init; }
-
-    /// <summary>Treats an empty form or query string field as absent.</summary>
-    public static string? NullIfEmpty(string? text) => string.IsNullOrWhiteSpace(text) ? null : text.Trim();
-}
-
-/// <summary>The summary of a trace in search results.</summary>
-internal sealed record TraceSummary
-{
-    public required string TraceId { get; init; }
-
-    /// <summary>True if the trace was found only through a link from a matching span.</summary>
-    public required bool ByLink { get; init; }
-
-    public required DateTimeOffset StartedAt { get; init; }
-
-    /// <summary>The time from the first start to the last end, in microseconds.</summary>
-    public required long DurationUs { get; init; }
-
-    public required int SpanCount { get; init; }
-
-    public required int ErrorCount { get; init; }
-
-    public required string[] Services { get; init; }
-
-    /// <summary>The name of the root span, or of the earliest stored span if the root is missing.</summary>
-    public required string RootName { get; init; }
-
-    public required string RootService { get; init; }
 }

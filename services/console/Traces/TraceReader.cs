@@ -82,7 +82,8 @@ internal sealed class TraceReader(NpgsqlDataSource database, ErasedIds ids)
     /// A span with a few links also adds the traces that it links to. A message with many events does not, because most
     /// of them are about other orders and customers. At most the newest 20,000 matching spans are considered.
     /// </remarks>
-    public async Task<IReadOnlyList<TraceSummary>> SearchAsync(TraceQuery query, CancellationToken cancellation)
+    public async Task<IReadOnlyList<TraceSummaryResponse>> SearchAsync(
+        TraceQuery query, CancellationToken cancellation)
     {
         // Try a small sample first, except for searches by id, whose matches are rare and lead to other
         // traces through links.

@@ -126,7 +126,7 @@ public sealed record TraceSummaryResponse
     public required string Service { get; init; }
 
     /// <summary>All services that took part.</summary>
-    public required IReadOnlyList<string> Services { get; init; }
+    public required string[] Services { get; init; }
 
     public required DateTimeOffset StartedAt { get; init; }
 
@@ -138,17 +138,4 @@ public sealed record TraceSummaryResponse
 
     /// <summary>The number of failed spans.</summary>
     public required int Errors { get; init; }
-
-    internal static TraceSummaryResponse From(TraceSummary trace) => new()
-    {
-        TraceId = trace.TraceId,
-        ByLink = trace.ByLink,
-        Name = trace.RootName,
-        Service = trace.RootService,
-        Services = trace.Services,
-        StartedAt = trace.StartedAt,
-        DurationMs = trace.DurationUs / 1_000.0,
-        Spans = trace.SpanCount,
-        Errors = trace.ErrorCount,
-    };
 }
