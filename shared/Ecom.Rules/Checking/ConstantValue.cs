@@ -59,16 +59,10 @@ internal static class ConstantValue
 
         return Finite(call.Function switch
         {
-            "abs" => Math.Abs(arguments[0]!.Value),
-            "floor" => Math.Floor(arguments[0]!.Value),
-            "ceil" => Math.Ceiling(arguments[0]!.Value),
-            "round" => Math.Round(arguments[0]!.Value, MidpointRounding.AwayFromZero),
-            "sqrt" => Math.Sqrt(arguments[0]!.Value),
-            "log" => Math.Log(arguments[0]!.Value),
             "min" => arguments.Min(),
             "max" => arguments.Max(),
             "coalesce" => arguments[0],
-            _ => null,
+            _ => Function.Find(call.Function)?.Compute?.Invoke(arguments[0]!.Value),
         });
     }
 

@@ -29,16 +29,17 @@ internal enum Signature
 /// <param name="Name">The function name.</param>
 /// <param name="Signature">The argument and result types.</param>
 /// <param name="Cost">The cost of a call, excluding its arguments.</param>
-internal sealed record Function(string Name, Signature Signature, int Cost)
+/// <param name="Compute">Computes a function of one number.</param>
+internal sealed record Function(string Name, Signature Signature, int Cost, Func<double, double>? Compute = null)
 {
     private static readonly Dictionary<string, Function> _all = new[]
     {
-        new Function("abs", Signature.Number, 1),
-        new Function("floor", Signature.Number, 1),
-        new Function("ceil", Signature.Number, 1),
-        new Function("round", Signature.Number, 1),
-        new Function("sqrt", Signature.Number, 2),
-        new Function("log", Signature.Number, 4),
+        new Function("abs", Signature.Number, 1, Math.Abs),
+        new Function("floor", Signature.Number, 1, Math.Floor),
+        new Function("ceil", Signature.Number, 1, Math.Ceiling),
+        new Function("round", Signature.Number, 1, value => Math.Round(value, MidpointRounding.AwayFromZero)),
+        new Function("sqrt", Signature.Number, 2, Math.Sqrt),
+        new Function("log", Signature.Number, 4, Math.Log),
         new Function("min", Signature.Numbers, 1),
         new Function("max", Signature.Numbers, 1),
         new Function("length", Signature.TextToNumber, 1),

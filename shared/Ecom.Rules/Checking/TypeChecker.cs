@@ -26,12 +26,13 @@ internal sealed class TypeChecker(FeatureSchema schema)
             TextLiteral => RuleType.Text,
             BooleanLiteral => RuleType.Boolean,
             FeatureReference feature => CheckFeature(feature),
-            Negation negation => Expect(negation.Operand, RuleType.Number, "'-'") ? RuleType.Number : null,
+            Negation negation => All([negation.Operand], RuleType.Number, "'-'"),
             Arithmetic arithmetic => CheckArithmetic(arithmetic),
             Comparison comparison => CheckComparison(comparison),
             Membership membership => CheckMembership(membership),
-            Inversion inversion => Expect(inversion.Operand, RuleType.Boolean, "'not'") ? RuleType.Boolean : null,
-            Junction junction => CheckJunction(junction),
+            Inversion inversion => All([inversion.Operand], RuleType.Boolean, "'not'"),
+            Junction junction => All(
+                junction.Operands, RuleType.Boolean, junction.Operator == LogicalOperator.And ? "'and'" : "'or'"),
             Call call => CheckCall(call),
             _ => throw new ArgumentException($"Unknown part {expression.GetType().Name}.", nameof(expression)),
         };
@@ -145,18 +146,6 @@ internal sealed class TypeChecker(FeatureSchema schema)
         return RuleType.Boolean;
     }
 
-    private RuleType? CheckJunction(Junction junction)
-    {
-        var word = junction.Operator == LogicalOperator.And ? "'and'" : "'or'";
-        var isRight = true;
-        foreach (var operand in junction.Operands)
-        {
-            isRight &= Expect(operand, RuleType.Boolean, word);
-        }
-
-        return isRight ? RuleType.Boolean : null;
-    }
-
     private RuleType? CheckCall(Call call)
     {
         if (schema.Find(call) is { } slot)
@@ -189,7 +178,7 @@ internal sealed class TypeChecker(FeatureSchema schema)
         var name = $"'{call.Function}'";
         return function.Signature switch
         {
-            Signature.Number or Signature.Numbers => All(call.Arguments, RuleType.Number, name, RuleType.Number),
+            Signature.Number or Signature.Numbers => All(call.Arguments, RuleType.Number, name),
             Signature.TextToNumber => All(call.Arguments, RuleType.Text, name, RuleType.Number),
             Signature.Texts => All(call.Arguments, RuleType.Text, name, RuleType.Boolean),
             Signature.Anything => Check(call.Arguments[0]) is null ? null : RuleType.Boolean,
@@ -200,7 +189,8 @@ internal sealed class TypeChecker(FeatureSchema schema)
         };
     }
 
-    private RuleType? All(IReadOnlyList<Expression> arguments, RuleType expected, string name, RuleType result)
+    // Unless another result is given, it has the type of the arguments.
+    private RuleType? All(IReadOnlyList<Expression> arguments, RuleType expected, string name, RuleType? result = null)
     {
         var isRight = true;
         foreach (var argument in arguments)
@@ -208,18 +198,11 @@ internal sealed class TypeChecker(FeatureSchema schema)
             isRight &= Expect(argument, expected, name);
         }
 
-        return isRight ? result : null;
+        return isRight ? result ?? expected : null;
     }
 
-    private RuleType? CheckSameType(Expression[] arguments, string name)
-    {
-        if (Check(arguments[0]) is not { } first)
-        {
-            return null;
-        }
-
-        return All(arguments[1..], first, name, first);
-    }
+    private RuleType? CheckSameType(Expression[] arguments, string name) =>
+        Check(arguments[0]) is { } first ? All(arguments[1..], first, name) : null;
 
     private bool Expect(Expression expression, RuleType expected, string by)
     {

@@ -24,8 +24,7 @@ internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Express
             comparison.Operator, Number(comparison.Left), Number(comparison.Right)),
         Membership membership => Member(membership),
         Inversion inversion => new InversionNode(Number(inversion.Operand)),
-        Junction { Operator: LogicalOperator.And } junction => new AndNode(Numbers(junction.Operands)),
-        Junction junction => new OrNode(Numbers(junction.Operands)),
+        Junction junction => new JunctionNode(junction.Operator == LogicalOperator.Or, Numbers(junction.Operands)),
         Call call when schema.Find(call) is { } slot => Feature(slot),
         Call call => NumberCall(call),
         _ => throw new ArgumentException($"{expression.GetType().Name} is not a number.", nameof(expression)),
@@ -65,12 +64,8 @@ internal sealed class Compiler(FeatureSchema schema, IReadOnlyDictionary<Express
         var arguments = call.Arguments;
         return call.Function switch
         {
-            "abs" => new NumberFunctionNode(NumberFunction.Abs, Number(arguments[0])),
-            "floor" => new NumberFunctionNode(NumberFunction.Floor, Number(arguments[0])),
-            "ceil" => new NumberFunctionNode(NumberFunction.Ceil, Number(arguments[0])),
-            "round" => new NumberFunctionNode(NumberFunction.Round, Number(arguments[0])),
-            "sqrt" => new NumberFunctionNode(NumberFunction.Sqrt, Number(arguments[0])),
-            "log" => new NumberFunctionNode(NumberFunction.Log, Number(arguments[0])),
+            _ when Function.Find(call.Function)?.Compute is { } compute =>
+                new NumberFunctionNode(compute, Number(arguments[0])),
             "min" => new MinMaxNode(isMax: false, Numbers(arguments)),
             "max" => new MinMaxNode(isMax: true, Numbers(arguments)),
             "length" => new LengthNode(Text(arguments[0])),

@@ -1,30 +1,8 @@
 namespace Ecom.Rules.Evaluation;
 
-internal enum NumberFunction
+internal sealed class NumberFunctionNode(Func<double, double> compute, NumberNode argument) : NumberNode
 {
-    Abs,
-    Floor,
-    Ceil,
-    Round,
-    Sqrt,
-    Log,
-}
-
-internal sealed class NumberFunctionNode(NumberFunction function, NumberNode argument) : NumberNode
-{
-    public override double Evaluate(in FeatureVector vector)
-    {
-        var value = argument.Evaluate(vector);
-        return Finite(function switch
-        {
-            NumberFunction.Abs => Math.Abs(value),
-            NumberFunction.Floor => Math.Floor(value),
-            NumberFunction.Ceil => Math.Ceiling(value),
-            NumberFunction.Round => Math.Round(value, MidpointRounding.AwayFromZero),
-            NumberFunction.Sqrt => Math.Sqrt(value),
-            _ => Math.Log(value),
-        });
-    }
+    public override double Evaluate(in FeatureVector vector) => Finite(compute(argument.Evaluate(vector)));
 }
 
 /// <summary>Returns the minimum or maximum. The result is missing if any argument is missing.</summary>

@@ -115,19 +115,20 @@ internal sealed class ListMembershipNode(TextNode value, string list, bool isNeg
         Truth(value.Evaluate(vector) is { } text && (vector.Lists?.Invoke(list, text) ?? false) != isNegated);
 }
 
-internal sealed class AndNode(NumberNode[] operands) : NumberNode
+/// <summary>An "or" ends at its first true operand, and an "and" at its first other one.</summary>
+internal sealed class JunctionNode(bool isOr, NumberNode[] operands) : NumberNode
 {
     public override double Evaluate(in FeatureVector vector)
     {
         foreach (var operand in operands)
         {
-            if (operand.Evaluate(vector) != True)
+            if ((operand.Evaluate(vector) == True) == isOr)
             {
-                return False;
+                return Truth(isOr);
             }
         }
 
-        return True;
+        return Truth(!isOr);
     }
 }
 

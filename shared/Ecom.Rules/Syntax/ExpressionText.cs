@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using static Ecom.Rules.Syntax.Precedence;
 
 namespace Ecom.Rules.Syntax;
@@ -10,13 +9,28 @@ namespace Ecom.Rules.Syntax;
 public static class ExpressionText
 {
     /// <summary>Returns the text form, with as few parentheses as possible.</summary>
-    public static string Write(Expression expression)
+    public static string Write(Expression expression) => expression switch
     {
-        ArgumentNullException.ThrowIfNull(expression);
-        var text = new StringBuilder();
-        Write(text, expression, OrLevel);
-        return text.ToString();
-    }
+        NumberLiteral number => FormatNumber(number.Value),
+        TextLiteral text => Quote(text.Value),
+        BooleanLiteral boolean => boolean.Value ? "true" : "false",
+        FeatureReference feature => feature.Name,
+        Call call => $"{call.Function}({Join(", ", call.Arguments, OrLevel)})",
+        Junction { Operator: LogicalOperator.Or } junction => Join(" or ", junction.Operands, AndLevel),
+        Junction junction => Join(" and ", junction.Operands, NotLevel),
+        Inversion inversion => $"not {Write(inversion.Operand, NotLevel)}",
+        Comparison comparison =>
+            Join($" {GetSymbol(comparison.Operator)} ", [comparison.Left, comparison.Right], SumLevel),
+        Membership member => $"{Write(member.Value, SumLevel)} {(member.IsNegated ? "not in" : "in")} "
+            + (member.Items is { } items ? $"({Join(", ", items, UnaryLevel)})" : $"list({Quote(member.List!)})"),
+        Arithmetic arithmetic => $"{Write(arithmetic.Left, GetLevel(arithmetic))} {GetSymbol(arithmetic.Operator)} "
+            + Write(arithmetic.Right, GetLevel(arithmetic) + 1),
+
+        // A minus directly before a number would be parsed as part of the literal.
+        Negation { Operand: NumberLiteral number } => $"-({Write(number)})",
+        Negation negation => $"-{Write(negation.Operand, UnaryLevel)}",
+        _ => throw new ArgumentException($"Unknown part {expression.GetType().Name}.", nameof(expression)),
+    };
 
     /// <summary>Returns the symbol of a comparison operator.</summary>
     public static string GetSymbol(ComparisonOperator operation) => operation switch
@@ -42,122 +56,22 @@ public static class ExpressionText
 
     internal static string FormatNumber(double number) => number.ToString("R", CultureInfo.InvariantCulture);
 
-    private static void Write(StringBuilder text, Expression expression, int minLevel)
+    private static string Write(Expression expression, int minLevel) =>
+        GetLevel(expression) < minLevel ? $"({Write(expression)})" : Write(expression);
+
+    private static string Join(string separator, IEnumerable<Expression> parts, int minLevel) =>
+        string.Join(separator, parts.Select(part => Write(part, minLevel)));
+
+    private static string Quote(string text) => $"\"{string.Concat(text.Select(Escape))}\"";
+
+    private static string Escape(char character) => character switch
     {
-        var isWrapped = GetLevel(expression) < minLevel;
-        text.Append(isWrapped ? "(" : "");
-        switch (expression)
-        {
-            case Junction junction:
-                WriteAll(
-                    text, junction.Operands, junction.Operator == LogicalOperator.Or ? " or " : " and ",
-                    GetLevel(junction) + 1);
-                break;
-            case Inversion inversion:
-                text.Append("not ");
-                Write(text, inversion.Operand, NotLevel);
-                break;
-            case Comparison comparison:
-                WriteBinary(
-                    text, comparison.Left, GetSymbol(comparison.Operator), comparison.Right, SumLevel, SumLevel);
-                break;
-            case Membership membership:
-                WriteMembership(text, membership);
-                break;
-            case Arithmetic arithmetic:
-                var level = GetLevel(arithmetic);
-                WriteBinary(text, arithmetic.Left, GetSymbol(arithmetic.Operator), arithmetic.Right, level, level + 1);
-                break;
-            case Negation negation:
-                // A minus directly before a number would be parsed as part of the literal.
-                text.Append('-');
-                Write(text, negation.Operand, negation.Operand is NumberLiteral ? PrimaryLevel + 1 : UnaryLevel);
-                break;
-            case Call call:
-                text.Append(call.Function).Append('(');
-                WriteAll(text, call.Arguments, ", ", OrLevel);
-                text.Append(')');
-                break;
-            default:
-                WriteLeaf(text, expression);
-                break;
-        }
-
-        text.Append(isWrapped ? ")" : "");
-    }
-
-    private static void WriteLeaf(StringBuilder text, Expression expression)
-    {
-        switch (expression)
-        {
-            case NumberLiteral number:
-                text.Append(FormatNumber(number.Value));
-                break;
-            case TextLiteral literal:
-                WriteQuoted(text, literal.Value);
-                break;
-            case BooleanLiteral boolean:
-                text.Append(boolean.Value ? "true" : "false");
-                break;
-            case FeatureReference feature:
-                text.Append(feature.Name);
-                break;
-            default:
-                throw new ArgumentException($"Unknown part {expression.GetType().Name}.", nameof(expression));
-        }
-    }
-
-    private static void WriteMembership(StringBuilder text, Membership membership)
-    {
-        Write(text, membership.Value, SumLevel);
-        text.Append(membership.IsNegated ? " not in " : " in ");
-        if (membership.Items is { } items)
-        {
-            text.Append('(');
-            WriteAll(text, items, ", ", UnaryLevel);
-            text.Append(')');
-            return;
-        }
-
-        text.Append("list(");
-        WriteQuoted(text, membership.List!);
-        text.Append(')');
-    }
-
-    private static void WriteAll(StringBuilder text, IReadOnlyList<Expression> parts, string separator, int minLevel)
-    {
-        foreach (var (index, part) in parts.Index())
-        {
-            text.Append(index > 0 ? separator : "");
-            Write(text, part, minLevel);
-        }
-    }
-
-    private static void WriteBinary(
-        StringBuilder text, Expression left, string symbol, Expression right, int minLeft, int minRight)
-    {
-        Write(text, left, minLeft);
-        text.Append(' ').Append(symbol).Append(' ');
-        Write(text, right, minRight);
-    }
-
-    private static void WriteQuoted(StringBuilder text, string value)
-    {
-        text.Append('"');
-        foreach (var character in value)
-        {
-            _ = character switch
-            {
-                '"' => text.Append("\\\""),
-                '\\' => text.Append("\\\\"),
-                '\n' => text.Append("\\n"),
-                '\r' => text.Append("\\r"),
-                '\t' => text.Append("\\t"),
-                < ' ' => text.Append(CultureInfo.InvariantCulture, $"\\u{(int)character:x4}"),
-                _ => text.Append(character),
-            };
-        }
-
-        text.Append('"');
-    }
+        '"' => "\\\"",
+        '\\' => "\\\\",
+        '\n' => "\\n",
+        '\r' => "\\r",
+        '\t' => "\\t",
+        < ' ' => $"\\u{(int)character:x4}",
+        _ => character.ToString(),
+    };
 }

@@ -23,7 +23,6 @@ public sealed class Parser
     private int _position;
     private int _depth;
     private int _nodes;
-    private Diagnostic? _error;
 
     private Parser(IReadOnlyList<Token> tokens, RuleLimits limits)
     {
@@ -61,10 +60,16 @@ public sealed class Parser
             return false;
         }
 
-        var parser = new Parser(tokens, limits);
-        expression = parser.ParseAll();
-        error = parser._error;
-        return expression is not null;
+        try
+        {
+            expression = new Parser(tokens, limits).ParseAll();
+            return true;
+        }
+        catch (SyntaxException invalid)
+        {
+            error = invalid.Diagnostic;
+            return false;
+        }
     }
 
     /// <summary>
@@ -73,44 +78,31 @@ public sealed class Parser
     /// </summary>
     public static bool IsFeatureName(string name) => Lexer.IsName(name) && !_keywords.Contains(name);
 
-    private Expression? ParseAll()
+    private Expression ParseAll()
     {
-        var expression = ParseJunction(LogicalOperator.Or);
-        return expression is null || Current.Kind == TokenKind.End ? expression : Unexpected("the end of the rule");
+        var expression = ParseOr();
+        return Current.Kind == TokenKind.End ? expression : throw Unexpected("the end of the rule");
     }
 
     // "and" binds more tightly than "or", so the operands of "or" are parsed as "and" expressions.
-    private Expression? ParseJunction(LogicalOperator operation)
+    private Expression ParseOr() => ParseJunction(ParseAnd, "or", LogicalOperator.Or);
+
+    private Expression ParseAnd() => ParseJunction(ParseInversion, "and", LogicalOperator.And);
+
+    private Expression ParseJunction(Func<Expression> parseOperand, string word, LogicalOperator operation)
     {
-        var word = operation == LogicalOperator.Or ? "or" : "and";
-        if (ParseOperand(operation) is not { } first)
-        {
-            return null;
-        }
-
-        if (!Current.Is(word))
-        {
-            return first;
-        }
-
-        var operands = new List<Expression> { first };
+        List<Expression> operands = [parseOperand()];
         while (TryConsume(word))
         {
-            if (ParseOperand(operation) is not { } next)
-            {
-                return null;
-            }
-
-            operands.Add(next);
+            operands.Add(parseOperand());
         }
 
-        return Node(new Junction(operation, operands) { Span = first.Span.To(operands[^1].Span) });
+        return operands is [var only]
+            ? only
+            : Node(new Junction(operation, operands) { Span = operands[0].Span.To(operands[^1].Span) });
     }
 
-    private Expression? ParseOperand(LogicalOperator operation) =>
-        operation == LogicalOperator.Or ? ParseJunction(LogicalOperator.And) : ParseInversion();
-
-    private Expression? ParseInversion()
+    private Expression ParseInversion()
     {
         var start = Current.Span;
         if (!TryConsume("not"))
@@ -118,120 +110,81 @@ public sealed class Parser
             return ParseComparison();
         }
 
-        return ParseNested(ParseInversion) is { } operand
-            ? Node(new Inversion(operand) { Span = start.To(operand.Span) })
-            : null;
+        var operand = ParseNested(ParseInversion);
+        return Node(new Inversion(operand) { Span = start.To(operand.Span) });
     }
 
-    private Expression? ParseComparison()
+    private Expression ParseComparison()
     {
-        if (ParseSum() is not { } left)
-        {
-            return null;
-        }
-
+        var left = ParseSum();
         if (Current.Kind == TokenKind.Symbol && _comparisons.TryGetValue(Current.Value, out var operation))
         {
             _position++;
-            if (ParseSum() is not { } right)
-            {
-                return null;
-            }
-
+            var right = ParseSum();
             var comparison = Node(new Comparison(operation, left, right) { Span = left.Span.To(right.Span) });
             return Current.Kind == TokenKind.Symbol && _comparisons.ContainsKey(Current.Value)
-                ? Fail(Current, "Comparisons cannot be chained: write 'a < b and b < c'.")
+                ? throw Error("Comparisons cannot be chained: write 'a < b and b < c'.")
                 : comparison;
         }
 
-        if (TryConsume("in"))
-        {
-            return ParseMembership(left, isNegated: false);
-        }
-
-        if (Current.Is("not") && _tokens[_position + 1].Is("in"))
-        {
-            _position += 2;
-            return ParseMembership(left, isNegated: true);
-        }
-
-        return left;
+        var isNegated = Current.Is("not") && _tokens[_position + 1].Is("in");
+        _position += isNegated ? 1 : 0;
+        return TryConsume("in") ? ParseMembership(left, isNegated) : left;
     }
 
-    private Expression? ParseMembership(Expression value, bool isNegated)
+    private Expression ParseMembership(Expression value, bool isNegated)
     {
-        if (TryConsume("list"))
+        var isList = TryConsume("list");
+        Expect("(");
+        if (isList)
         {
-            if (!Expect("(") || Current.Kind != TokenKind.Text)
-            {
-                return _error is null ? Unexpected("the name of a list, in double quotes") : null;
-            }
-
-            var name = _tokens[_position++].Value;
-            return ExpectClose() is { } listEnd
-                ? Node(new Membership(value, null, name, isNegated) { Span = value.Span.To(listEnd) })
-                : null;
+            var name = Current.Kind == TokenKind.Text
+                ? Consume().Value
+                : throw Unexpected("the name of a list, in double quotes");
+            return Node(new Membership(value, null, name, isNegated) { Span = value.Span.To(Expect(")")) });
         }
 
-        if (!Expect("("))
+        List<Expression> items = [ParseLiteral()];
+        while (TryConsume(","))
         {
-            return null;
+            items.Add(ParseLiteral());
         }
 
-        var items = new List<Expression>();
-        do
-        {
-            if (ParseLiteral() is not { } item)
-            {
-                return null;
-            }
-
-            items.Add(item);
-        }
-        while (TryConsume(","));
-
-        return ExpectClose() is { } end
-            ? Node(new Membership(value, items, null, isNegated) { Span = value.Span.To(end) })
-            : null;
+        return Node(new Membership(value, items, null, isNegated) { Span = value.Span.To(Expect(")")) });
     }
 
-    private Expression? ParseLiteral()
+    private Expression ParseLiteral()
     {
         var token = Current;
         var isNegative = token.Is("-") && _tokens[_position + 1].Kind == TokenKind.Number;
-        if (isNegative || token.Kind is TokenKind.Number or TokenKind.Text || token.Is("true") || token.Is("false"))
-        {
-            return ParseUnary();
-        }
-
-        return Unexpected("a number, a text, true or false");
+        return isNegative || token.Kind is TokenKind.Number or TokenKind.Text || token.Is("true") || token.Is("false")
+            ? ParseUnary()
+            : throw Unexpected("a number, a text, true or false");
     }
 
-    private Expression? ParseSum() =>
+    private Expression ParseSum() =>
         ParseChain(ParseProduct, ("+", ArithmeticOperator.Add), ("-", ArithmeticOperator.Subtract));
 
-    private Expression? ParseProduct() =>
+    private Expression ParseProduct() =>
         ParseChain(ParseUnary, ("*", ArithmeticOperator.Multiply), ("/", ArithmeticOperator.Divide));
 
-    private Expression? ParseChain(
-        Func<Expression?> parseOperand,
+    private Expression ParseChain(
+        Func<Expression> parseOperand,
         (string Symbol, ArithmeticOperator Operator) one,
         (string Symbol, ArithmeticOperator Operator) other)
     {
         var left = parseOperand();
-        while (left is not null && (Current.Is(one.Symbol) || Current.Is(other.Symbol)))
+        while (Current.Is(one.Symbol) || Current.Is(other.Symbol))
         {
-            var operation = Current.Is(one.Symbol) ? one.Operator : other.Operator;
-            _position++;
-            left = parseOperand() is { } right
-                ? Node(new Arithmetic(operation, left, right) { Span = left.Span.To(right.Span) })
-                : null;
+            var operation = Consume().Is(one.Symbol) ? one.Operator : other.Operator;
+            var right = parseOperand();
+            left = Node(new Arithmetic(operation, left, right) { Span = left.Span.To(right.Span) });
         }
 
         return left;
     }
 
-    private Expression? ParseUnary()
+    private Expression ParseUnary()
     {
         var start = Current.Span;
         if (!TryConsume("-"))
@@ -241,76 +194,63 @@ public sealed class Parser
 
         if (Current.Kind == TokenKind.Number)
         {
-            var number = _tokens[_position++];
+            var number = Consume();
             return Node(new NumberLiteral(-number.Number) { Span = start.To(number.Span) });
         }
 
-        return ParseNested(ParseUnary) is { } operand
-            ? Node(new Negation(operand) { Span = start.To(operand.Span) })
-            : null;
+        var operand = ParseNested(ParseUnary);
+        return Node(new Negation(operand) { Span = start.To(operand.Span) });
     }
 
-    private Expression? ParsePrimary()
+    private Expression ParsePrimary()
     {
-        var token = Current;
-        switch (token.Kind)
+        if (TryConsume("("))
         {
-            case TokenKind.Number:
-                _position++;
-                return Node(new NumberLiteral(token.Number) { Span = token.Span });
-            case TokenKind.Text:
-                _position++;
-                return Node(new TextLiteral(token.Value) { Span = token.Span });
-            case TokenKind.Name when token.Value is "true" or "false":
-                _position++;
-                return Node(new BooleanLiteral(token.Value == "true") { Span = token.Span });
-            case TokenKind.Name when token.Value.ToLowerInvariant() is var word && _keywords.Contains(word):
-                return word == token.Value
-                    ? Unexpected("a value")
-                    : Fail(token, $"Write '{word}': keywords are in lower case.");
-            case TokenKind.Name when _tokens[_position + 1].Is("("):
-                return ParseCall(token);
-            case TokenKind.Name:
-                _position++;
-                return Node(new FeatureReference(token.Value) { Span = token.Span });
-            case TokenKind.Symbol when token.Value == "(":
-                _position++;
-                return ParseNested(() => ParseJunction(LogicalOperator.Or)) is { } inner && ExpectClose() is not null
-                    ? inner
-                    : null;
-            default:
-                return Unexpected("a value");
+            var inner = ParseNested(ParseOr);
+            Expect(")");
+            return inner;
         }
+
+        var span = Current.Span;
+        return Node(Current.Kind switch
+        {
+            TokenKind.Number => new NumberLiteral(Consume().Number) { Span = span },
+            TokenKind.Text => new TextLiteral(Consume().Value) { Span = span },
+            TokenKind.Name when Current.Value is "true" or "false" =>
+                new BooleanLiteral(Consume().Is("true")) { Span = span },
+            TokenKind.Name when Current.Value.ToLowerInvariant() is var word && _keywords.Contains(word) =>
+                throw (word == Current.Value
+                    ? Unexpected("a value")
+                    : Error($"Write '{word}': keywords are in lower case.")),
+            TokenKind.Name when _tokens[_position + 1].Is("(") => ParseCall(),
+            TokenKind.Name => new FeatureReference(Consume().Value) { Span = span },
+            _ => throw Unexpected("a value"),
+        });
     }
 
-    private Expression? ParseCall(Token name)
+    private Call ParseCall()
     {
-        _position += 2;
+        var name = Consume();
+        Expect("(");
         var arguments = new List<Expression>();
         while (!Current.Is(")"))
         {
-            if (arguments.Count > 0 && !Expect(","))
+            if (arguments.Count > 0)
             {
-                return null;
+                Expect(",");
             }
 
-            if (ParseNested(() => ParseJunction(LogicalOperator.Or)) is not { } argument)
-            {
-                return null;
-            }
-
-            arguments.Add(argument);
+            arguments.Add(ParseNested(ParseOr));
         }
 
-        return ExpectClose() is { } end ? Node(new Call(name.Value, arguments) { Span = name.Span.To(end) }) : null;
+        return new Call(name.Value, arguments) { Span = name.Span.To(Expect(")")) };
     }
 
-    private Expression? ParseNested(Func<Expression?> parse)
+    private Expression ParseNested(Func<Expression> parse)
     {
         if (++_depth > _limits.Depth)
         {
-            return Fail(
-                Current, $"The rule is nested more than {_limits.Depth} deep, which is the limit.", "too-expensive");
+            throw Error($"The rule is nested more than {_limits.Depth} deep, which is the limit.", "too-expensive");
         }
 
         var expression = parse();
@@ -318,9 +258,11 @@ public sealed class Parser
         return expression;
     }
 
-    private Expression? Node(Expression node) => ++_nodes <= _limits.Nodes
+    private Expression Node(Expression node) => ++_nodes <= _limits.Nodes
         ? node
-        : Fail(Current, $"The rule has more than {_limits.Nodes} parts, which is the limit.", "too-expensive");
+        : throw Error($"The rule has more than {_limits.Nodes} parts, which is the limit.", "too-expensive");
+
+    private Token Consume() => _tokens[_position++];
 
     private bool TryConsume(string word)
     {
@@ -329,35 +271,23 @@ public sealed class Parser
         return isThere;
     }
 
-    private bool Expect(string word)
-    {
-        if (TryConsume(word))
-        {
-            return true;
-        }
+    private SourceSpan Expect(string word) => Current.Is(word) ? Consume().Span : throw Unexpected($"'{word}'");
 
-        Unexpected($"'{word}'");
-        return false;
-    }
-
-    private SourceSpan? ExpectClose()
-    {
-        var span = Current.Span;
-        return Expect(")") ? span : null;
-    }
-
-    private Expression? Unexpected(string expected)
+    private SyntaxException Unexpected(string expected)
     {
         var word = Current.Value.ToLowerInvariant();
         var hint = Current.Kind == TokenKind.Name && word != Current.Value && _keywords.Contains(word)
             ? $" Write '{word}': keywords are in lower case."
             : "";
-        return Fail(Current, $"Expected {expected}, but found {Current.Description}.{hint}");
+        return Error($"Expected {expected}, but found {Current.Description}.{hint}");
     }
 
-    private Expression? Fail(Token token, string message, string code = "syntax")
+    private SyntaxException Error(string message, string code = "syntax") =>
+        new(Diagnostic.At(Current.Span, code, message));
+
+    /// <summary>Ends the parsing at the first error.</summary>
+    private sealed class SyntaxException(Diagnostic diagnostic) : Exception(diagnostic.Message)
     {
-        _error ??= Diagnostic.At(token.Span, code, message);
-        return null;
+        public Diagnostic Diagnostic => diagnostic;
     }
 }
