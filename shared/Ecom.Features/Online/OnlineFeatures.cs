@@ -54,76 +54,34 @@ public sealed class OnlineFeatures(
     /// <exception cref="RedisException">
     /// Redis failed. Some deltas may have been applied, and applying all again adds only the rest.
     /// </exception>
-    public async Task ApplyAsync(IReadOnlyList<EntityDelta> deltas, CancellationToken cancellation)
-    {
-        ArgumentNullException.ThrowIfNull(deltas);
-        if (deltas.Count == 0)
-        {
-            return;
-        }
-
-        await refresh(cancellation);
-        foreach (var generation in written())
-        {
-            await InGeneration(generation).ApplyAsync(deltas, cancellation);
-        }
-    }
+    public Task ApplyAsync(IReadOnlyList<EntityDelta> deltas, CancellationToken cancellation) =>
+        deltas is [] ? Task.CompletedTask : WriteAsync(store => store.ApplyAsync(deltas, cancellation), cancellation);
 
     /// <summary>Replaces some aggregates of an entity in every generation that is written.</summary>
-    public async Task ReplaceAsync(
+    public Task ReplaceAsync(
         EntityKey entity,
         IReadOnlyList<FeatureDefinition> definitions,
         EntityDelta? delta,
-        CancellationToken cancellation)
-    {
-        await refresh(cancellation);
-        foreach (var generation in written())
-        {
-            await InGeneration(generation).ReplaceAsync(entity, definitions, delta);
-        }
-    }
+        CancellationToken cancellation) =>
+        WriteAsync(store => store.ReplaceAsync(entity, definitions, delta), cancellation);
 
     /// <summary>Removes entities from every generation that is written.</summary>
-    public async Task RemoveAsync(IReadOnlyList<EntityKey> entities, CancellationToken cancellation)
-    {
-        await refresh(cancellation);
-        foreach (var generation in written())
-        {
-            await InGeneration(generation).RemoveAsync(entities, cancellation);
-        }
-    }
+    public Task RemoveAsync(IReadOnlyList<EntityKey> entities, CancellationToken cancellation) =>
+        WriteAsync(store => store.RemoveAsync(entities, cancellation), cancellation);
 
     /// <summary>Removes an entity's aggregates, but not its links, from every generation that is written.</summary>
-    public async Task ResetAsync(EntityKey entity, CancellationToken cancellation)
-    {
-        await refresh(cancellation);
-        foreach (var generation in written())
-        {
-            await InGeneration(generation).ResetAsync(entity, cancellation);
-        }
-    }
+    public Task ResetAsync(EntityKey entity, CancellationToken cancellation) =>
+        WriteAsync(store => store.ResetAsync(entity, cancellation), cancellation);
 
     /// <summary>Merges two customers in every generation that is written. Writers must be blocked.</summary>
-    public async Task MergeCustomerAsync(
-        string source, string target, IReadOnlyList<EntityKey> seenAt, CancellationToken cancellation)
-    {
-        await refresh(cancellation);
-        foreach (var generation in written())
-        {
-            await InGeneration(generation).MergeCustomerAsync(source, target, seenAt, cancellation);
-        }
-    }
+    public Task MergeCustomerAsync(
+        string source, string target, IReadOnlyList<EntityKey> seenAt, CancellationToken cancellation) =>
+        WriteAsync(store => store.MergeCustomerAsync(source, target, seenAt, cancellation), cancellation);
 
     /// <summary>Removes an id from the entities' distinct counts in every generation that is written.</summary>
-    public async Task RemoveMemberAsync(
-        IReadOnlyList<EntityKey> entities, string member, CancellationToken cancellation)
-    {
-        await refresh(cancellation);
-        foreach (var generation in written())
-        {
-            await InGeneration(generation).RemoveMemberAsync(entities, member, cancellation);
-        }
-    }
+    public Task RemoveMemberAsync(
+        IReadOnlyList<EntityKey> entities, string member, CancellationToken cancellation) =>
+        WriteAsync(store => store.RemoveMemberAsync(entities, member, cancellation), cancellation);
 
     /// <summary>
     /// Compares the stored states of two generations exactly. No writes may happen during the comparison.
@@ -167,6 +125,15 @@ public sealed class OnlineFeatures(
         var (one, other) = (left.Fields(), right.Fields());
         return one.Count == other.Count
             && one.All(field => other.TryGetValue(field.Key, out var value) && value == field.Value);
+    }
+
+    private async Task WriteAsync(Func<RedisFeatureStore, Task> write, CancellationToken cancellation)
+    {
+        await refresh(cancellation);
+        foreach (var generation in written())
+        {
+            await write(InGeneration(generation));
+        }
     }
 
     private string KeyPrefix(int generation) =>
