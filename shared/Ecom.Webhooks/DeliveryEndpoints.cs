@@ -76,7 +76,7 @@ internal static class DeliveryEndpoints
         Guid webhookId, Guid deliveryId, DeliveryStore deliveries, CancellationToken cancellation)
     {
         var replayed = await deliveries.ReplayAsync(
-            webhookId, new ReplayedRange { DeliveryId = deliveryId, Delivered = true }, cancellation);
+            webhookId, deliveryId, new ReplayRequest { Delivered = true }, cancellation);
         return replayed == 1
             ? TypedResults.Ok(new ReplayResponse { Replayed = replayed })
             : ApiErrors.NotFound("No such finished delivery", "It does not exist, or is still pending.");
@@ -89,15 +89,8 @@ internal static class DeliveryEndpoints
         DeliveryStore deliveries,
         CancellationToken cancellation)
     {
-        var all = new ReplayedRange();
-        var range = new ReplayedRange
-        {
-            From = body?.From ?? all.From,
-            To = body?.To ?? all.To,
-            Since = body?.Since ?? all.Since,
-            Until = body?.Until ?? all.Until,
-            Delivered = body?.Delivered == true,
-        };
+        body ??= new ReplayRequest();
+        var range = body.GetRange();
         if (range.From < 0 || range.To < range.From)
         {
             return ApiErrors.Invalid("from", "Must be an event position between 0 and to.");
@@ -112,7 +105,7 @@ internal static class DeliveryEndpoints
             ? WebhookEndpoints.NotFound()
             : TypedResults.Ok(new ReplayResponse
             {
-                Replayed = await deliveries.ReplayAsync(webhookId, range, cancellation),
+                Replayed = await deliveries.ReplayAsync(webhookId, deliveryId: null, body, cancellation),
             });
     }
 }

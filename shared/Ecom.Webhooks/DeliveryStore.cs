@@ -142,34 +142,26 @@ internal sealed class DeliveryStore(NpgsqlDataSource database, WebhookFeed feed,
     }
 
     /// <summary>Queues finished deliveries to be sent again with their original ids.</summary>
+    /// <remarks>Without a delivery id, all that the request selects are sent.</remarks>
     /// <returns>The number of deliveries queued.</returns>
-    public async Task<int> ReplayAsync(Guid webhookId, ReplayedRange range, CancellationToken cancellation)
+    public async Task<int> ReplayAsync(
+        Guid webhookId, Guid? deliveryId, ReplayRequest request, CancellationToken cancellation)
     {
         var sql = $"""
             update webhook_deliveries d
             set state = 'pending', attempts = 0, next_at = @now, finished_at = null
             from {feed.Events} e
             where d.webhook_id = @webhookId and e.position = d.position
-                and (@DeliveryId::uuid is null or d.delivery_id = @DeliveryId)
-                and d.position between @From and @To and e.at between @Since and @Until
+                and (@deliveryId::uuid is null or d.delivery_id = @deliveryId)
+                and d.position between @from and @to and e.at between @since and @until
                 and (d.state = 'dead' or (d.state = 'delivered' and @Delivered))
             """;
 
+        var (from, to, since, until) = request.GetRange();
+        var now = clock.GetUtcNow().UtcDateTime;
         await using var connection = await database.OpenTransactionAsync(cancellation);
         var replayed = await connection.ExecuteAsync(
-            sql,
-            new
-            {
-                webhookId,
-                range.DeliveryId,
-                range.From,
-                range.To,
-                Since = range.Since.UtcDateTime,
-                Until = range.Until.UtcDateTime,
-                range.Delivered,
-                now = clock.GetUtcNow().UtcDateTime,
-            },
-            cancellation);
+            sql, new { webhookId, deliveryId, from, to, since, until, request.Delivered, now }, cancellation);
         if (replayed > 0)
         {
             await connection.AuditAsync($"webhook:{webhookId}", null, new { replayed }, cancellation);

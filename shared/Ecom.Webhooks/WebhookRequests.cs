@@ -46,6 +46,13 @@ internal sealed record ReplayRequest
 
     /// <summary>Whether successful deliveries are sent again as well as dead letters.</summary>
     public bool Delivered { get; init; }
+
+    /// <summary>Returns the limits, with a default for each that is missing.</summary>
+    public (long From, long To, DateTime Since, DateTime Until) GetRange() => (
+        From ?? 0,
+        To ?? long.MaxValue,
+        Since?.UtcDateTime ?? DateTime.UnixEpoch,
+        Until?.UtcDateTime ?? new DateTime(9999, 1, 1, 0, 0, 0, DateTimeKind.Utc));
 }
 
 /// <summary>The result of a replay.</summary>
