@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
-using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Payments;
 
 namespace Ecom.Fraud.Alerts;
 
@@ -90,7 +90,7 @@ internal sealed record AlertRow
         Decision = Enum.Parse<FraudDecision>(Decision),
         Score = Score,
         Occurrences = Occurrences,
-        AmountAtRisk = AmountAtRisk(),
+        AmountAtRisk = BaseMoney.From(BaseAmount, BaseCurrency),
         Version = Version,
         AcknowledgedAt = AcknowledgedAt,
         AcknowledgedBy = AcknowledgedBy,
@@ -118,7 +118,7 @@ internal sealed record AlertRow
         Decision = Enum.Parse<FraudDecision>(Decision),
         Score = Score,
         Occurrences = Occurrences,
-        AmountAtRisk = AmountAtRisk(),
+        AmountAtRisk = BaseMoney.From(BaseAmount, BaseCurrency),
         Assignee = Assignee,
         Outcome = Outcome,
         CaseId = CaseId,
@@ -127,14 +127,6 @@ internal sealed record AlertRow
         MergedInto = MergedInto,
         By = by,
         TraceId = Activity.Current is { Recorded: true } current ? current.TraceId.ToHexString() : null,
-    };
-
-    private Money AmountAtRisk() => new()
-    {
-        Amount = BaseAmount,
-        Currency = BaseCurrency,
-        BaseAmount = BaseAmount,
-        BaseCurrency = BaseCurrency,
     };
 }
 

@@ -14,6 +14,8 @@ namespace Ecom.Fraud.Alerts;
 internal sealed class AlertStore(
     NpgsqlDataSource database, Outbox outbox, ClearanceStore clearances, TimeProvider clock)
 {
+    private const string ById = $"select {AlertRow.Columns} from alerts where alert_id = @alertId";
+
     // Alerts raised more than an hour apart have their positions in the same order, so a time filter can use a position
     // range.
     private const string Filtered = $"""
@@ -96,11 +98,8 @@ internal sealed class AlertStore(
         return database.ExecuteScalarAsync<bool>(Sql, new { reason, after }, cancellation);
     }
 
-    public async Task<Alert?> FindAsync(Guid alertId, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return (await ReadAsync(connection, alertId, cancellation))?.ToAlert();
-    }
+    public async Task<Alert?> FindAsync(Guid alertId, CancellationToken cancellation) =>
+        (await database.QuerySingleOrDefaultAsync<AlertRow>(ById, new { alertId }, cancellation))?.ToAlert();
 
     /// <summary>
     /// Returns an alert's payments after the given id, ordered by id. An empty id returns the first page.
@@ -129,7 +128,8 @@ internal sealed class AlertStore(
     {
         await using var connection = await database.OpenTransactionAsync(cancellation);
         await LockStore.ShareErasureAsync(connection, cancellation);
-        var row = await LockAsync(connection, alertId, cancellation);
+        var row = await connection.QuerySingleOrDefaultAsync<AlertRow>(
+            $"{ById} for update", new { alertId }, cancellation);
         if (row is null)
         {
             return new Change<Alert>(ChangeResult.NotFound);
@@ -273,20 +273,4 @@ internal sealed class AlertStore(
         ? $"The alert was merged into its ring's alert, {other}, at {row.ClosedAt:O}."
         : $"The alert was closed as {row.Outcome} at {row.ClosedAt:O}. To correct that, send POST /v1/labels for its "
             + "payments.";
-
-    private static Task<AlertRow?> LockAsync(
-        NpgsqlConnection connection, Guid alertId, CancellationToken cancellation)
-    {
-        const string Sql = $"select {AlertRow.Columns} from alerts where alert_id = @alertId for update";
-
-        return connection.QuerySingleOrDefaultAsync<AlertRow>(Sql, new { alertId }, cancellation);
-    }
-
-    private static Task<AlertRow?> ReadAsync(
-        NpgsqlConnection connection, Guid alertId, CancellationToken cancellation)
-    {
-        const string Sql = $"select {AlertRow.Columns} from alerts where alert_id = @alertId";
-
-        return connection.QuerySingleOrDefaultAsync<AlertRow>(Sql, new { alertId }, cancellation);
-    }
 }

@@ -14,8 +14,9 @@ namespace Ecom.Fraud.Alerts;
 /// </remarks>
 internal sealed class EventLogStore(NpgsqlDataSource database, TimeProvider clock) : IRestoreStep
 {
-    private const string Columns =
-        "position, event_id, kind, version, body, message_type, routing_key, made_by, trace_parent, at";
+    private const string Columns = """
+        position, event_id, alert_id, case_id, kind, version, body, message_type, routing_key, made_by, trace_parent, at
+        """;
 
     /// <summary>Acquires the exclusive lock for allocating positions, until the transaction ends.</summary>
     public static Task LockAsync(NpgsqlConnection connection, CancellationToken cancellation) =>

@@ -1,7 +1,7 @@
 namespace Ecom.Fraud.Alerts;
 
-/// <summary>An alert or case event that has not been stored yet.</summary>
-internal sealed record NewEvent
+/// <summary>An alert or case event as it is added to the log.</summary>
+internal record NewEvent
 {
     /// <summary>The event id, which is also the message id on the exchange.</summary>
     public required Guid EventId { get; init; }
@@ -33,27 +33,9 @@ internal sealed record NewEvent
 }
 
 /// <summary>A stored event with its position in the log.</summary>
-internal sealed record LoggedEvent
+internal sealed record LoggedEvent : NewEvent
 {
     public required long Position { get; init; }
-
-    public required Guid EventId { get; init; }
-
-    public required string Kind { get; init; }
-
-    public required int Version { get; init; }
-
-    public required string Body { get; init; }
-
-    public required string? MessageType { get; init; }
-
-    public required string? RoutingKey { get; init; }
-
-    public required string? MadeBy { get; init; }
-
-    public required string? TraceParent { get; init; }
-
-    public required DateTimeOffset At { get; init; }
 }
 
 /// <summary>The event names used by streams and webhooks.</summary>

@@ -1,4 +1,3 @@
-using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
 using Ecom.Contracts.Payments;
 using Ecom.Fraud.Decisions;
@@ -56,13 +55,7 @@ internal sealed record FlaggedPayment
             DeviceId = Payment.Source.DeviceId,
             IpHash = Payment.Source.IpHash,
         },
-        AmountAtRisk = new Money
-        {
-            Amount = Payment.Amount.BaseAmount,
-            Currency = Payment.Amount.BaseCurrency,
-            BaseAmount = Payment.Amount.BaseAmount,
-            BaseCurrency = Payment.Amount.BaseCurrency,
-        },
+        AmountAtRisk = BaseMoney.From(Payment.Amount.BaseAmount, Payment.Amount.BaseCurrency),
         OccurredAt = Payment.AttemptedAt,
         DecidedBy = Decision.DecidedBy,
         ModelVersion = Decision.Prediction?.Version,

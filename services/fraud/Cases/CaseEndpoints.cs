@@ -138,15 +138,7 @@ internal static class CaseEndpoints
             return ApiErrors.Invalid(problems);
         }
 
-        var opening = new CaseOpening
-        {
-            CaseId = body.CaseId ?? Guid.NewGuid(),
-            CustomerId = body.CustomerId,
-            DeviceId = body.DeviceId,
-            Assignee = body.Assignee,
-            Note = body.Note!,
-        };
-        var (opened, isNew) = await cases.OpenAsync(opening, http.User.Identity!.Name!, cancellation);
+        var (opened, isNew) = await cases.OpenAsync(body, http.User.Identity!.Name!, cancellation);
         http.Response.Headers.ETag = $"\"{opened.Version}\"";
         return isNew
             ? TypedResults.Created($"/v1/cases/{opened.CaseId}", opened)

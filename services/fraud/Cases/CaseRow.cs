@@ -1,5 +1,5 @@
-using Ecom.Contracts;
 using Ecom.Contracts.Fraud;
+using Ecom.Fraud.Payments;
 
 namespace Ecom.Fraud.Cases;
 
@@ -123,15 +123,7 @@ internal sealed record CaseRow
         Severity = (FraudSeverity)Severity,
         Alerts = AlertCount,
         Payments = PaymentCount,
-        AmountAtRisk = BaseCurrency is { } currency
-            ? new Money
-            {
-                Amount = BaseAmount,
-                Currency = currency,
-                BaseAmount = BaseAmount,
-                BaseCurrency = currency,
-            }
-            : null,
+        AmountAtRisk = BaseCurrency is { } currency ? BaseMoney.From(BaseAmount, currency) : null,
         Reason = Reason,
         ExpectedLoss = ExpectedLoss,
         LinkedBy = LinkedBy,

@@ -21,21 +21,6 @@ internal static class CaseAction
     public static IReadOnlyList<string> Bulk { get; } = [Investigate, Close, Reopen, Assign, Snooze, Note];
 }
 
-/// <summary>A case opened manually for a customer, a device or both.</summary>
-internal sealed record CaseOpening
-{
-    public required Guid CaseId { get; init; }
-
-    public string? CustomerId { get; init; }
-
-    public string? DeviceId { get; init; }
-
-    public string? Assignee { get; init; }
-
-    /// <summary>The reason for opening the case, stored as its first note.</summary>
-    public required string Note { get; init; }
-}
-
 /// <summary>The result of applying a command to a case.</summary>
 /// <param name="Result">Whether the command was applied.</param>
 /// <param name="Next">The resulting case. It is the same instance if nothing changed.</param>

@@ -16,6 +16,8 @@ namespace Ecom.Fraud.Cases;
 internal sealed class CaseStore(
     NpgsqlDataSource database, AlertStore alerts, Outbox outbox, IOptions<FraudOptions> options, TimeProvider clock)
 {
+    private const string AlertIds = "select alert_id from alerts where case_id = @CaseId order by position";
+
     // Moves the alerts and notes of other cases to one case, and marks the others as merged.
     private const string MoveInto = """
         update alerts set case_id = @into where case_id = any(@others);
@@ -68,27 +70,28 @@ internal sealed class CaseStore(
     /// <summary>Opens a case manually. Later alerts of its customer or device join it.</summary>
     /// <returns>The case and whether it was created. Repeating an id returns the existing case.</returns>
     public async Task<(Case Case, bool IsNew)> OpenAsync(
-        CaseOpening opening, string by, CancellationToken cancellation)
+        OpenCaseRequest opening, string by, CancellationToken cancellation)
     {
         const string Sql = """
             insert into cases (case_id, customer_id, device_id, assignee, opened_at, changed_at)
-            values (@CaseId, @CustomerId, @DeviceId, @Assignee, @now, @now)
+            values (@caseId, @CustomerId, @DeviceId, @Assignee, @now, @now)
             on conflict (case_id) do nothing
             """;
 
+        var caseId = opening.CaseId ?? Guid.NewGuid();
         var now = Now();
         await using var connection = await database.OpenTransactionAsync(cancellation);
         await LockStore.ShareErasureAsync(connection, cancellation);
         await EventLogStore.LockAsync(connection, cancellation);
         var isNew = await connection.ExecuteAsync(
             Sql,
-            new { opening.CaseId, opening.CustomerId, opening.DeviceId, opening.Assignee, now = now.UtcDateTime },
+            new { caseId, opening.CustomerId, opening.DeviceId, opening.Assignee, now = now.UtcDateTime },
             cancellation) == 1;
-        var row = (await ReadAsync(connection, opening.CaseId, cancellation))!;
+        var row = (await ReadAsync(connection, caseId, cancellation))!;
         if (isNew)
         {
             await connection.AuditAsync($"case:{row.CaseId}", null, row.ToAudit(), cancellation);
-            await AddNoteAsync(connection, opening.CaseId, by, opening.Note, now, cancellation);
+            await AddNoteAsync(connection, caseId, by, opening.Note!, now, cancellation);
             var caseEvent = CaseEvent.From(
                 row, new CaseCommand { Action = CaseAction.Open, Text = opening.Note }, by, now);
             await EventLogStore.AddAsync(connection, [CaseWriter.ToEvent(caseEvent)], cancellation);
@@ -277,12 +280,10 @@ internal sealed class CaseStore(
         DateTimeOffset now,
         CancellationToken cancellation)
     {
-        const string All = "select alert_id from alerts where case_id = @CaseId order by position";
-
         switch (command.Action)
         {
             case CaseAction.Close:
-                var all = await connection.QueryAsync<Guid>(All, new { before.CaseId }, cancellation);
+                var all = await connection.QueryAsync<Guid>(AlertIds, new { before.CaseId }, cancellation);
                 var verdict = new Verdict(command.Outcome!, command.Text, command.ClearForDays);
                 return await alerts.CloseAsync(connection, [.. all], verdict, by, now, cancellation);
             case CaseAction.Reopen:
@@ -293,11 +294,7 @@ internal sealed class CaseStore(
     }
 
     // The database stores microseconds. Reopening finds alerts by their closing time, which must match exactly.
-    private DateTimeOffset Now()
-    {
-        var now = clock.GetUtcNow();
-        return now.AddTicks(-(now.Ticks % TimeSpan.TicksPerMicrosecond));
-    }
+    private DateTimeOffset Now() => StoredTime.Truncate(clock.GetUtcNow());
 
     // An alert that was resolved differently keeps its outcome. The payments of a case that is too large for one
     // message are only in the messages of its alerts.
@@ -315,9 +312,7 @@ internal sealed class CaseStore(
     public async Task PublishClosedAsync(
         NpgsqlConnection connection, CaseRow row, FraudPayment[]? payments, CancellationToken cancellation)
     {
-        const string Sql = "select alert_id from alerts where case_id = @CaseId order by position";
-
-        var ids = await connection.QueryAsync<Guid>(Sql, new { row.CaseId }, cancellation);
+        var ids = await connection.QueryAsync<Guid>(AlertIds, new { row.CaseId }, cancellation);
         var closed = new FraudCaseClosed
         {
             CaseId = row.CaseId,
@@ -344,25 +339,9 @@ internal sealed class CaseStore(
             where case_id = @CaseId
             """;
 
+        // The end of a snooze is the only time that a caller chooses, and it may have any offset.
         return connection.ExecuteAsync(
-            Sql,
-            new
-            {
-                row.CaseId,
-                row.State,
-                row.Outcome,
-                row.Assignee,
-                row.LockedBy,
-                LockedUntil = row.LockedUntil?.UtcDateTime,
-                SnoozedUntil = row.SnoozedUntil?.UtcDateTime,
-                row.SnoozedSeverity,
-                row.Note,
-                row.Version,
-                ChangedAt = row.ChangedAt.UtcDateTime,
-                ClosedAt = row.ClosedAt?.UtcDateTime,
-                row.ClosedBy,
-            },
-            cancellation);
+            Sql, row with { SnoozedUntil = row.SnoozedUntil?.ToUniversalTime() }, cancellation);
     }
 
     private static Task AddNoteAsync(

@@ -17,11 +17,6 @@ namespace Ecom.Fraud.Features;
 /// </remarks>
 internal static class PaymentVector
 {
-    public const string AmountOverHabit = "amount_over_customer_habit";
-    public const string CardCountryDiffers = "card_country_differs_from_ip";
-    public const string BillingCountryDiffers = "billing_country_differs_from_card";
-    public const string ShippingCountryDiffers = "shipping_country_differs_from_billing";
-    public const string NewCustomer = "customer_is_new";
     public const string Authenticated = "is_authenticated";
 
     /// <summary>The name under which rules see the model's fraud probability. It is not part of the vector.</summary>

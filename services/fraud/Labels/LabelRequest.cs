@@ -34,29 +34,17 @@ internal sealed record LabelRequest
     public DateTimeOffset? KnownAt { get; init; }
 
     /// <summary>Returns the validation errors by field. Empty if the request is valid.</summary>
-    public FieldErrors Validate(DateTimeOffset now)
-    {
-        var problems = new FieldErrors();
-        Check(
-            "paymentId",
-            PaymentId is { Length: <= CleanText.MaxIdLength },
-            $"Required: 1 to {CleanText.MaxIdLength} characters.");
-        Check("fraud", Fraud is not null, "Required: whether it was fraud.");
-        Check("reason", Reason is null or { Length: <= MaxReasonLength }, $"At most {MaxReasonLength} characters.");
-        Check(
-            "knownAt",
-            KnownAt is not { } at || (at <= now.AddMinutes(5) && at.Year >= 2000),
-            "Must be in the year 2000 or later, and not in the future.");
-        return problems;
-
-        void Check(string field, bool isValid, string problem)
-        {
-            if (!isValid)
-            {
-                problems[field] = [problem];
-            }
-        }
-    }
+    public FieldErrors Validate(DateTimeOffset now) => FieldErrors.From(
+    [
+        ("paymentId", PaymentId is { Length: <= CleanText.MaxIdLength }
+            ? null
+            : $"Required: 1 to {CleanText.MaxIdLength} characters."),
+        ("fraud", Fraud is null ? "Required: whether it was fraud." : null),
+        ("reason", Reason is { Length: > MaxReasonLength } ? $"At most {MaxReasonLength} characters." : null),
+        ("knownAt", KnownAt is { } at && (at > now.AddMinutes(5) || at.Year < 2000)
+            ? "Must be in the year 2000 or later, and not in the future."
+            : null),
+    ]);
 
     /// <summary>Converts the request to a label. Call <see cref="Validate"/> first.</summary>
     public NewLabel ToLabel(DateTimeOffset now) =>

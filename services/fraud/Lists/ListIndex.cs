@@ -79,9 +79,6 @@ internal sealed record ListedValue
 {
     public required string List { get; init; }
 
-    /// <summary>The kind of value on the list.</summary>
-    public required string Entity { get; init; }
-
     public required string Value { get; init; }
 
     /// <summary>The exact hashes of the entered spellings, or null if the value is all that is known.</summary>

@@ -213,12 +213,9 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
 
         var arguments = new { list, search = search.Text, value, spelling, search.Offset, search.Limit };
         var order = Sorts.ToSql(search.Sort ?? "-addedAt");
-        return new FoundEntries(
-            await database.ReadFilteredAsync<ListEntry>(
-                $"select {EntryColumns} {Matching} order by {order}, position offset @Offset limit @Limit",
-                arguments,
-                cancellation),
-            await database.ExecuteScalarAsync<long>($"select count(*) {Matching}", arguments, cancellation));
+        var (entries, total) = await database.ReadPageAsync<ListEntry>(
+            EntryColumns, Matching, $"{order}, position", arguments, cancellation);
+        return new FoundEntries(entries, total);
     }
 
     /// <summary>Returns a list's unexpired entries, and audits that.</summary>
@@ -255,7 +252,7 @@ internal sealed class ListStore(NpgsqlDataSource database, ChangeLogStore change
     public async Task<IReadOnlyList<ListedValue>> ReadLiveAsync(CancellationToken cancellation)
     {
         const string Sql = """
-            select list, entity, expires_at, spellings, coalesce(
+            select list, expires_at, spellings, coalesce(
                 (select customer_id from merged_customers where entity = 'customer' and merged_id = value), value) value
             from list_entries join lists on name = list
             where requested_by is null and (expires_at is null or expires_at > @Now)

@@ -225,8 +225,8 @@ internal sealed record PaymentRow
             Method = texts.GetValueOrDefault("payment_method"),
             Wallet = texts.GetValueOrDefault("wallet"),
             CardScheme = texts.GetValueOrDefault("card_scheme"),
-            Amount = ToMoney(BaseAmount),
-            GiftCards = GiftCards is { } giftCards ? ToMoney(giftCards) : null,
+            Amount = BaseMoney.From(BaseAmount, BaseCurrency),
+            GiftCards = GiftCards is { } giftCards ? BaseMoney.From(giftCards, BaseCurrency) : null,
             Succeeded = Succeeded,
             Source = new Source
             {
@@ -240,7 +240,4 @@ internal sealed record PaymentRow
             PartitionKey = CustomerId ?? AnonymousId ?? PaymentId,
         };
     }
-
-    private Money ToMoney(long amount) =>
-        new() { Amount = amount, Currency = BaseCurrency, BaseAmount = amount, BaseCurrency = BaseCurrency };
 }

@@ -74,8 +74,17 @@ internal sealed class RingReader(NpgsqlDataSource database)
         await using var read = await connection.QueryMultipleAsync(
             Sql, new { ring.RingId, MaxLinks, MaxAlerts }, cancellation);
         var customers = (await read.ReadAsync<RingCustomer>()).AsList();
-        var links = (await read.ReadAsync<LinkRow>())
-            .ToLookup(row => Enum.Parse<EntityKind>(row.Kind), row => row.ToLink());
+        var ties = await read.ReadAsync<(
+            string Kind, string Id, int Customers, DateTime First, DateTime Last, bool Binds, string[] CustomerIds)>();
+        var links = ties.ToLookup(tie => Enum.Parse<EntityKind>(tie.Kind), tie => new RingLink
+        {
+            Id = tie.Id,
+            Customers = tie.Customers,
+            CustomerIds = tie.CustomerIds,
+            FirstAt = tie.First,
+            LastAt = tie.Last,
+            Binds = tie.Binds,
+        });
         var alerts = (await read.ReadAsync<RingAlert>()).AsList();
 
         // The ring may have dissolved since it was read.
@@ -93,33 +102,6 @@ internal sealed class RingReader(NpgsqlDataSource database)
             Cards = [.. links[EntityKind.Card]],
             Addresses = [.. links[EntityKind.Ip]],
             Alerts = alerts,
-        };
-    }
-
-    private sealed record LinkRow
-    {
-        public required string Kind { get; init; }
-
-        public required string Id { get; init; }
-
-        public required int Customers { get; init; }
-
-        public required DateTimeOffset FirstAt { get; init; }
-
-        public required DateTimeOffset LastAt { get; init; }
-
-        public required string[] CustomerIds { get; init; }
-
-        public required bool Binds { get; init; }
-
-        public RingLink ToLink() => new()
-        {
-            Id = Id,
-            Customers = Customers,
-            CustomerIds = CustomerIds,
-            FirstAt = FirstAt,
-            LastAt = LastAt,
-            Binds = Binds,
         };
     }
 }

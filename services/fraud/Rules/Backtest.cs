@@ -43,13 +43,12 @@ internal sealed class Backtest(NamedRule rule)
     private readonly Dictionary<string, long> _notStored = [];
     private LabelCounts _then = new();
     private LabelCounts _now = new();
-    private long _payments;
     private long _matched;
     private long _matchedAmount;
     private long _withoutSet;
 
     /// <summary>The number of payments evaluated.</summary>
-    public long Payments => _payments;
+    public long Payments { get; private set; }
 
     /// <summary>Evaluates a payment and adds it to the totals.</summary>
     /// <param name="payment">The payment.</param>
@@ -57,7 +56,7 @@ internal sealed class Backtest(NamedRule rule)
     public void Add(PastPayment payment, RuleSet? decidedBy)
     {
         var matches = RuleSchema.ToSlots(payment.Facts).Matches(_condition);
-        _payments++;
+        Payments++;
         CountNotStored(payment.Facts);
         _then = _then.With(payment.FraudThen, matches);
         _now = _now.With(payment.FraudNow, matches);
@@ -91,7 +90,7 @@ internal sealed class Backtest(NamedRule rule)
 
     public BacktestResult ToResult() => new()
     {
-        Payments = _payments,
+        Payments = Payments,
         Held = _matched,
         HeldAmount = _matchedAmount,
         KnownThen = _then,

@@ -1,3 +1,4 @@
+using Dapper;
 using Ecom.Fraud.Counters;
 using Ecom.Fraud.Lists;
 using Ecom.Storage.Audit;
@@ -212,7 +213,7 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
                 code, version, state, expression, weight, action, text, note, author, approver, created_at,
                 shadow_at, activated_at, retired_at, retired_by, points, evidence_group)
             values (
-                @Code, @Version, @State, @When, @Weight, @Action, @Text, @Note, @Author, @Approver, @CreatedAt,
+                @Code, @Version, @State, @When, @Weight, @actionName, @Text, @Note, @Author, @Approver, @CreatedAt,
                 @ShadowAt, @ActivatedAt, @RetiredAt, @RetiredBy, @Points, @Group)
             on conflict (code, version) do update
             set state = excluded.state,
@@ -223,29 +224,9 @@ internal sealed class RuleStore(NpgsqlDataSource database, ChangeLogStore change
                 retired_by = excluded.retired_by
             """;
 
-        await connection.ExecuteAsync(
-            Sql,
-            new
-            {
-                rule.Code,
-                rule.Version,
-                rule.State,
-                rule.When,
-                rule.Weight,
-                Action = rule.Action.ToString(),
-                rule.Text,
-                rule.Note,
-                rule.Author,
-                rule.Approver,
-                CreatedAt = rule.CreatedAt.UtcDateTime,
-                ShadowAt = rule.ShadowAt?.UtcDateTime,
-                ActivatedAt = rule.ActivatedAt?.UtcDateTime,
-                RetiredAt = rule.RetiredAt?.UtcDateTime,
-                rule.RetiredBy,
-                rule.Points,
-                rule.Group,
-            },
-            cancellation);
+        var arguments = new DynamicParameters(rule);
+        arguments.Add("actionName", rule.Action.ToString());
+        await connection.ExecuteAsync(Sql, arguments, cancellation);
         await ChangeLogStore.RecordAsync(connection, ("rule", rule.Code, rule.Version), audit, cancellation);
     }
 }

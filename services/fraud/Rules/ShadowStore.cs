@@ -20,7 +20,7 @@ internal sealed class ShadowStore(NpgsqlDataSource database, TimeProvider clock)
             where decided_at >= @since and (@until::timestamptz is null or decided_at < @until)
             """;
         const string Held = $$"""
-            select count(*) as held,
+            select ({{Evaluated}}) as judged, count(*) as held,
                 count(*) filter (where fraud) as held_fraud,
                 count(*) filter (where not fraud) as held_genuine,
                 count(*) filter (where decision = 'Allow') as held_allowed
@@ -42,28 +42,7 @@ internal sealed class ShadowStore(NpgsqlDataSource database, TimeProvider clock)
             ?.UtcDateTime;
         var newest = (until ?? clock.GetUtcNow().UtcDateTime).AddDays(-Days);
         var since = at.UtcDateTime > newest ? at.UtcDateTime : newest;
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        var evaluated = await connection.ExecuteScalarAsync<long>(Evaluated, new { since, until }, cancellation);
-        var matched = await connection.QuerySingleAsync<MatchRow>(
-            Held, new { names = new[] { rule.ToNamed().Name }, since }, cancellation);
-        return new ShadowCounts
-        {
-            Judged = evaluated,
-            Held = matched.Held,
-            HeldFraud = matched.HeldFraud,
-            HeldGenuine = matched.HeldGenuine,
-            HeldAllowed = matched.HeldAllowed,
-        };
-    }
-
-    private sealed record MatchRow
-    {
-        public required long Held { get; init; }
-
-        public required long HeldFraud { get; init; }
-
-        public required long HeldGenuine { get; init; }
-
-        public required long HeldAllowed { get; init; }
+        return await database.QuerySingleAsync<ShadowCounts>(
+            Held, new { names = new[] { rule.ToNamed().Name }, since, until }, cancellation);
     }
 }

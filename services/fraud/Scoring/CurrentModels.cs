@@ -91,14 +91,14 @@ internal sealed partial class CurrentModels(
         };
         if (champion?.Version != Snapshot.Champion?.Version)
         {
-            var served = champion is null ? null : await _loaded.LoadAsync(champion.Model, cancellation);
+            var served = champion is null ? null : await _loaded.LoadAsync(champion, cancellation);
             _snapshot = Snapshot with { Champion = served, Fallback = champion?.SuspendedBecause };
             LogServing("champion", served?.Version);
         }
 
         if (challenger?.Version != Snapshot.Challenger?.Version)
         {
-            var served = challenger is null ? null : await _loaded.LoadAsync(challenger.Model, cancellation);
+            var served = challenger is null ? null : await _loaded.LoadAsync(challenger, cancellation);
             _snapshot = Snapshot with { Challenger = served };
             LogServing("challenger", challenger?.Version);
         }

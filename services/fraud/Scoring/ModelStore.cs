@@ -263,7 +263,7 @@ internal sealed class ModelStore(NpgsqlDataSource database, Outbox outbox, TimeP
 }
 
 /// <summary>A model version and the location of its artefact.</summary>
-internal sealed record StoredModel
+internal record StoredModel
 {
     public required int Version { get; init; }
 
@@ -275,18 +275,10 @@ internal sealed record StoredModel
 }
 
 /// <summary>A model version that is the champion or the challenger.</summary>
-internal sealed record ModelRole
+internal sealed record ModelRole : StoredModel
 {
     /// <summary>champion or challenger.</summary>
     public required string Role { get; init; }
-
-    public required int Version { get; init; }
-
-    public required string Trainer { get; init; }
-
-    public required string ArtefactPath { get; init; }
-
-    public required string ArtefactSha256 { get; init; }
 
     public required DateTimeOffset Since { get; init; }
 
@@ -303,14 +295,6 @@ internal sealed record ModelRole
 
     /// <summary>A <see cref="ModelDrift"/> as JSON, or null until the first check.</summary>
     public required string? Drift { get; init; }
-
-    public StoredModel Model => new()
-    {
-        Version = Version,
-        Trainer = Trainer,
-        ArtefactPath = ArtefactPath,
-        ArtefactSha256 = ArtefactSha256,
-    };
 
     public ModelDrift? ReadDrift() =>
         Drift is null ? null : JsonSerializer.Deserialize<ModelDrift>(Drift, JsonSerializerOptions.Web);

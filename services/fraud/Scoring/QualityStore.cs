@@ -66,25 +66,30 @@ internal sealed class QualityStore(NpgsqlDataSource database, Outbox outbox, IOp
         return await database.QueryAsync<ModelOutcomes>(Sql, new { limit }, cancellation);
     }
 
-    private static async Task<List<LabelledScoreRow>> ReadAsync(
+    private static async Task<List<ScoredLabel>> ReadAsync(
         NpgsqlConnection connection, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellation)
     {
         const string Sql = $"""
-            select model_version, model_score, challenger_version, challenger_score, label.fraud
-            from decisions
-            join lateral (
-                select fraud, source from labels
-                where labels.payment_id = decisions.payment_id
-                order by {LabelStore.Newest}
-                limit 1) label on true
-            where attempted_at >= @from and attempted_at < @to and not backfill
-                and (model_version is not null or challenger_version is not null)
-                and not ({DecisionRow.NeverPaid} and label.source = 'maturity')
-            order by attempted_at desc
-            limit @limit
+            select version, score, fraud
+            from (
+                select model_version, model_score, challenger_version, challenger_score, label.fraud
+                from decisions
+                join lateral (
+                    select fraud, source from labels
+                    where labels.payment_id = decisions.payment_id
+                    order by {LabelStore.Newest}
+                    limit 1) label on true
+                where attempted_at >= @from and attempted_at < @to and not backfill
+                    and (model_version is not null or challenger_version is not null)
+                    and not ({DecisionRow.NeverPaid} and label.source = 'maturity')
+                order by attempted_at desc
+                limit @limit) as payment
+            cross join lateral (values
+                (model_version, model_score), (challenger_version, challenger_score)) as scored (version, score)
+            where version is not null
             """;
 
-        return await connection.QueryAsync<LabelledScoreRow>(
+        return await connection.QueryAsync<ScoredLabel>(
             Sql,
             new { from = from.UtcDateTime, to = to.UtcDateTime, limit = MaxEvaluatedPayments },
             cancellation);

@@ -10,25 +10,11 @@ internal static class ScoreQuality
 
     /// <summary>Measures the versions that scored both fraudulent and genuine payments in a window.</summary>
     public static ModelOutcomesMeasured[] Compute(
-        IEnumerable<LabelledScoreRow> rows, DateTimeOffset from, DateTimeOffset to) =>
-        rows.SelectMany(GetScores)
-            .GroupBy(scored => scored.Version)
+        IEnumerable<ScoredLabel> rows, DateTimeOffset from, DateTimeOffset to) =>
+        rows.GroupBy(scored => scored.Version)
             .Select(version => Measure(version.Key, [.. version], from, to))
             .OfType<ModelOutcomesMeasured>()
             .ToArray();
-
-    private static IEnumerable<ScoredLabel> GetScores(LabelledScoreRow row)
-    {
-        if (row.ModelVersion is { } version)
-        {
-            yield return new ScoredLabel(version, row.ModelScore!.Value, row.Fraud);
-        }
-
-        if (row.ChallengerVersion is { } challenger)
-        {
-            yield return new ScoredLabel(challenger, row.ChallengerScore!.Value, row.Fraud);
-        }
-    }
 
     private static ModelOutcomesMeasured? Measure(
         int version, ScoredLabel[] payments, DateTimeOffset from, DateTimeOffset to)
@@ -53,20 +39,7 @@ internal static class ScoreQuality
             To = to,
         };
     }
-
-    private readonly record struct ScoredLabel(int Version, double Score, bool Fraud);
 }
 
-/// <summary>The champion's and challenger's scores for a payment, with its label.</summary>
-internal sealed record LabelledScoreRow
-{
-    public required int? ModelVersion { get; init; }
-
-    public required double? ModelScore { get; init; }
-
-    public required int? ChallengerVersion { get; init; }
-
-    public required double? ChallengerScore { get; init; }
-
-    public required bool Fraud { get; init; }
-}
+/// <summary>A model version's score for a payment, with the payment's label.</summary>
+internal sealed record ScoredLabel(int Version, double Score, bool Fraud);

@@ -26,7 +26,7 @@ internal sealed class KnownFraudReader(NpgsqlDataSource database)
     public async Task<Dictionary<EntityKey, EntityState>> ReadAsync(EntityKey[] keys, CancellationToken cancellation)
     {
         var states = keys.ToDictionary(key => key, key => new EntityState(FraudFeatures.Set, key.Kind));
-        var frauds = (await database.ReadFilteredAsync<KnownFraud>(
+        var frauds = (await database.ReadFilteredAsync<(string PaymentId, DateTime KnownAt)>(
                 Sql, new { ids = Array.ConvertAll(keys, key => key.Id) }, cancellation))
             .ToDictionary(fraud => fraud.PaymentId, fraud => fraud.KnownAt);
         await using var connection = await database.OpenConnectionAsync(cancellation);
@@ -41,12 +41,5 @@ internal sealed class KnownFraudReader(NpgsqlDataSource database)
         }
 
         return states;
-    }
-
-    private sealed record KnownFraud
-    {
-        public required string PaymentId { get; init; }
-
-        public required DateTimeOffset KnownAt { get; init; }
     }
 }

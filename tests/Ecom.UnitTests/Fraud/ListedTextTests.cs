@@ -64,7 +64,7 @@ public sealed class ListedTextTests
     [InlineData("card_bin", "40000012", "40000012")]
     public void A_card_matches_an_entry_of_six_or_eight_digits(string entity, string kept, string carried)
     {
-        var index = ListIndex.Create([new ListedValue { List = "l", Entity = entity, Value = kept, ExpiresAt = null }]);
+        var index = ListIndex.Create([new ListedValue { List = "l", Value = kept, ExpiresAt = null }]);
 
         var hits = index.FindHits(new Dictionary<string, string> { [entity] = carried }, DateTimeOffset.UnixEpoch);
 
