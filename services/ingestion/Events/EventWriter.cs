@@ -13,27 +13,17 @@ namespace Ecom.Ingestion.Events;
 /// Writes the events of all requests in this process with group commit. Requests that arrive during a transaction are
 /// written together as soon as it ends. A request gets its response only after its commit.
 /// </summary>
-internal sealed partial class EventWriter : BackgroundService
+internal sealed partial class EventWriter(
+    EventGroupWriter writer, PostgresWatch postgres, IOptions<IngestionOptions> options, ILogger<EventWriter> logger)
+    : BackgroundService
 {
     // The maximum number of events in one database transaction.
     private const int MaxGroupEvents = 4_000;
 
     private const int MaxAttempts = 3;
 
-    private readonly EventGroupWriter _group;
-    private readonly PostgresWatch _postgres;
-    private readonly ILogger<EventWriter> _logger;
-    private readonly Channel<Submission> _waiting;
-
-    public EventWriter(
-        EventGroupWriter group, PostgresWatch postgres, IOptions<IngestionOptions> options, ILogger<EventWriter> logger)
-    {
-        _group = group;
-        _postgres = postgres;
-        _logger = logger;
-        _waiting = Channel.CreateBounded<Submission>(
-            new BoundedChannelOptions(options.Value.MaxWaitingRequests) { SingleReader = true });
-    }
+    private readonly Channel<Submission> _waiting = Channel.CreateBounded<Submission>(
+        new BoundedChannelOptions(options.Value.MaxWaitingRequests) { SingleReader = true });
 
     /// <summary>Writes events, together with other requests' events.</summary>
     /// <returns>The outcome of each event in order, or null if too many requests are already queued.</returns>
@@ -60,7 +50,7 @@ internal sealed partial class EventWriter : BackgroundService
         var submission = new Submission([read], Activity.Current);
         try
         {
-            return _waiting.Writer.TryWrite(submission) ? await _postgres.WaitAsync(submission.Written.Task) : null;
+            return _waiting.Writer.TryWrite(submission) ? await postgres.WaitAsync(submission.Written.Task) : null;
         }
         finally
         {
@@ -154,7 +144,7 @@ internal sealed partial class EventWriter : BackgroundService
         {
             try
             {
-                return await _group.WriteAsync(events, CancellationToken.None);
+                return await writer.WriteAsync(events, CancellationToken.None);
             }
             catch (PostgresException error) when (error.IsTransient && attempt < MaxAttempts)
             {

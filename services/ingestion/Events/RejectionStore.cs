@@ -244,10 +244,6 @@ internal sealed record StoredRejection
 
     public required string? Payload { get; init; }
 
-    public required string? CustomerId { get; init; }
-
-    public required string? AnonymousId { get; init; }
-
     public required DateTimeOffset? ReplayedAt { get; init; }
 
     public required Guid? ReplayedEventId { get; init; }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Ecom.Api;
 using Ecom.Contracts.Customers;
 using Ecom.Ingestion.Connectors.Deliveries;
 using Ecom.Ingestion.Customers;
@@ -80,21 +79,21 @@ internal sealed class CustomerDataStore(
         """;
 
     /// <summary>Returns all data about the customer and audits that, or returns null if there is none.</summary>
-    public async Task<CustomerExport?> ExportAsync(string id, CancellationToken cancellation)
+    public async Task<CustomerResponse?> ExportAsync(string id, CancellationToken cancellation)
     {
         var export = await ReadAsync(await scopes.ReadAsync(new PersonKey(id), cancellation), cancellation);
         if (export is not null)
         {
             await using var connection = await database.OpenConnectionAsync(cancellation);
             await connection.AuditAsync(
-                $"customer:{export.Person.CustomerId}", null, new { Events = export.Events.Count }, cancellation);
+                $"customer:{export.CustomerId}", null, new { Events = export.Events.Count }, cancellation);
         }
 
         return export;
     }
 
     /// <summary>Returns all data about the person, or null if there is none.</summary>
-    public async Task<CustomerExport?> ReadAsync(PersonScope scope, CancellationToken cancellation)
+    public async Task<CustomerResponse?> ReadAsync(PersonScope scope, CancellationToken cancellation)
     {
         const string Events = $"""
             with {OwnEvents}
@@ -130,11 +129,11 @@ internal sealed class CustomerDataStore(
         return master is null
             && bodies.Count + events.Count + browsers.Length + rows.Count + orders.Count + rejected.Count == 0
             ? null
-            : new CustomerExport(scope.Person, rows, master, consents, bodies, browsers, events, orders, rejected)
-            {
-                Contact = (await contacts.ReadAsync(connection, [scope.CustomerId], shipping: true, cancellation))
-                    .FirstOrDefault(),
-            };
+            : new CustomerResponse(
+                scope.Person.CustomerId, scope.Person.GetFormerIds(), HashedKeys.From(scope.Person), rows, master,
+                consents, bodies, browsers, orders, rejected, events.ConvertAll(one => one.ToJson()),
+                (await contacts.ReadAsync(connection, [scope.CustomerId], shipping: true, cancellation))
+                    .FirstOrDefault());
     }
 
     public async Task EraseBuyerAsync(DeliveryOwner buyer, CancellationToken cancellation)
@@ -284,21 +283,6 @@ internal sealed class CustomerDataStore(
 /// <param name="Browsers">The number of browsers that belonged only to the customer.</param>
 internal sealed record Erasure(Guid EventId, DateTimeOffset RequestedAt, int Events, int Rejections, int Browsers);
 
-/// <summary>All stored data about a customer.</summary>
-internal sealed record CustomerExport(
-    Person Person,
-    IReadOnlyList<UploadedRow> UploadedRows,
-    ExportedCustomer? Customer,
-    IReadOnlyList<Consent> Consents,
-    IReadOnlyList<ExportedDelivery> Deliveries,
-    IReadOnlyList<string> AnonymousIds,
-    IReadOnlyList<ExportedEvent> Events,
-    IReadOnlyList<OrderResponse> Orders,
-    IReadOnlyList<ExportedRejection> Rejections)
-{
-    public CustomerContact? Contact { get; init; }
-}
-
 /// <summary>An event of the customer.</summary>
 internal sealed record ExportedEvent
 {
@@ -312,6 +296,10 @@ internal sealed record ExportedEvent
 
     /// <summary>The contract message as JSON text.</summary>
     public required string Body { get; init; }
+
+    public JsonElement ToJson() => JsonSerializer.SerializeToElement(
+        new { EventId, Kind, OccurredAt, ReceivedAt, Body = JsonElement.Parse(LogBody.ToPublished(Kind, Body)) },
+        JsonSerializerOptions.Web);
 }
 
 /// <summary>The customer's master data. Hashed values are omitted because they mean nothing to a reader.</summary>

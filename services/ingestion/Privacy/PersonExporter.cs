@@ -24,7 +24,7 @@ internal sealed class PersonExporter(PersonScopeStore scopes, CustomerDataStore 
             var reply = await services.GetAsync<JsonElement>(service, paths, cancellation);
             return new ServiceReply<object>(service, [.. reply.Items.DistinctBy(Identify)], reply.Error);
         }));
-        return [new(PrivacyServices.Own, own is null ? [] : [CustomerResponse.From(own)]), .. others];
+        return [new(PrivacyServices.Own, own is null ? [] : [own]), .. others];
     }
 
     /// <summary>Returns what an erasure would cover and keep.</summary>

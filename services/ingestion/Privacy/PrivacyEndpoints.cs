@@ -5,9 +5,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Ingestion.Connectors.Deliveries;
-using Ecom.Ingestion.Customers;
 using Ecom.Ingestion.Imports;
-using Ecom.Ingestion.RawLog;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Erasure;
@@ -35,7 +33,7 @@ internal static class PrivacyEndpoints
     private static async Task<Results<Ok<CustomerResponse>, ProblemHttpResult>> ExportCustomer(
         string customerId, CustomerDataStore customers, CancellationToken cancellation) =>
         CleanText.Clean(customerId) is { } id && await customers.ExportAsync(id, cancellation) is { } export
-            ? TypedResults.Ok(CustomerResponse.From(export))
+            ? TypedResults.Ok(export)
             : ApiErrors.NotFound("No data is stored about this customer");
 
     private static async Task<Results<Accepted<Erasure>, ProblemHttpResult>> EraseCustomer(
@@ -60,17 +58,4 @@ internal sealed record CustomerResponse(
     IReadOnlyList<OrderResponse> Orders,
     IReadOnlyList<ExportedRejection> Rejections,
     IReadOnlyList<JsonElement> Events,
-    CustomerContact? Contact)
-{
-    public static CustomerResponse From(CustomerExport export) => new(
-        export.Person.CustomerId, export.Person.GetFormerIds(), HashedKeys.From(export.Person), export.UploadedRows,
-        export.Customer, export.Consents, export.Deliveries, export.AnonymousIds, export.Orders, export.Rejections,
-        [.. export.Events.Select(e => JsonSerializer.SerializeToElement(
-            new
-            {
-                e.EventId, e.Kind, e.OccurredAt, e.ReceivedAt,
-                Body = JsonElement.Parse(LogBody.ToPublished(e.Kind, e.Body)),
-            },
-            JsonSerializerOptions.Web))],
-        export.Contact);
-}
+    CustomerContact? Contact);
