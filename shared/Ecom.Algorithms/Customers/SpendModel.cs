@@ -52,15 +52,6 @@ public sealed class SpendModel
         return new SpendModel(parameters, logLikelihood);
     }
 
-    /// <summary>Returns a customer's expected value per purchase.</summary>
-    /// <param name="purchases">The number of observed purchases, not negative.</param>
-    /// <param name="mean">Their mean value.</param>
-    public double ExpectedValue(int purchases, double mean)
-    {
-        ArgumentOutOfRangeException.ThrowIfNegative(purchases);
-        return _p * (_gamma + (purchases * mean)) / ((_p * purchases) + _q - 1);
-    }
-
     private static double ComputeLogLikelihood(
         (int Purchases, double Mean)[] customers, double p, double q, double gamma)
     {

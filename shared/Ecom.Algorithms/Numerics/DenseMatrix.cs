@@ -29,8 +29,6 @@ internal static class DenseMatrix
                     c.Span[(row * cStep)..],
                     cStep,
                     Math.Min(RowBlock, m - row),
-                    0,
-                    packed.PanelCount,
                     factor);
             });
         }
@@ -51,8 +49,7 @@ internal static class DenseMatrix
             product.Clear();
             for (var part = 0; part < packed.Length; part++)
             {
-                packed[part].MultiplyAdd(
-                    own[(part * DepthBlock)..], k, product, k, rows, 0, packed[part].PanelCount);
+                packed[part].MultiplyAdd(own[(part * DepthBlock)..], k, product, k, rows);
             }
 
             product.CopyTo(own);

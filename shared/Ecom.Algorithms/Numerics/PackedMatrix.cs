@@ -89,32 +89,23 @@ internal sealed class PackedMatrix : IDisposable
         return packed;
     }
 
-    /// <summary>c[m × n] += factor · a[m × k] · this, some rows and a range of panels at a time.</summary>
+    /// <summary>c[m × n] += factor · a[m × k] · this.</summary>
     /// <param name="a">Rows of a, <paramref name="aStep"/> apart; a(i, p) at a[i · aStep + p].</param>
     /// <param name="aStep">Distance between rows of a.</param>
-    /// <param name="c">Rows of c for these panels; c(i, j) at c[i · cStep + j].</param>
+    /// <param name="c">Rows of c; c(i, j) at c[i · cStep + j].</param>
     /// <param name="cStep">Distance between rows of c.</param>
     /// <param name="rows">m.</param>
-    /// <param name="firstPanel">First panel.</param>
-    /// <param name="panels">Number of panels.</param>
     /// <param name="factor">1 adds, -1 subtracts.</param>
     public unsafe void MultiplyAdd(
-        ReadOnlySpan<float> a,
-        int aStep,
-        Span<float> c,
-        int cStep,
-        int rows,
-        int firstPanel,
-        int panels,
-        float factor = 1)
+        ReadOnlySpan<float> a, int aStep, Span<float> c, int cStep, int rows, float factor = 1)
     {
         var edge = stackalloc float[Tile.Rows * Tile.Columns];
         fixed (float* left = a, right = _panels, result = c)
         {
-            for (var panel = 0; panel < panels; panel++)
+            for (var panel = 0; panel < PanelCount; panel++)
             {
-                var b = right + ((nint)(firstPanel + panel) * Rows * Tile.Columns);
-                var width = Math.Min(Tile.Columns, Columns - ((firstPanel + panel) * Tile.Columns));
+                var b = right + ((nint)panel * Rows * Tile.Columns);
+                var width = Math.Min(Tile.Columns, Columns - (panel * Tile.Columns));
                 var target = result + ((nint)panel * Tile.Columns);
                 if (width == Tile.Columns)
                 {

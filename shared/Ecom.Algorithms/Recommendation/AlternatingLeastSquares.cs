@@ -119,8 +119,7 @@ public sealed class AlternatingLeastSquares : IRecommender
 
         _solvers.Add(solver);
         scores.Clear();
-        _packed.Value.MultiplyAdd(
-            vectors, _length, scores, _itemIds.Length, users.Length, 0, _packed.Value.PanelCount);
+        _packed.Value.MultiplyAdd(vectors, _length, scores, _itemIds.Length, users.Length);
     }
 
     /// <inheritdoc/>
@@ -141,11 +140,7 @@ public sealed class AlternatingLeastSquares : IRecommender
     /// <remarks>
     /// The score is Σ w · yᵢᵀ W⁻¹ yⱼ over the history, so it decomposes exactly by item (Hu et al., section 5).
     /// </remarks>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         if (history.Length == 0)
         {

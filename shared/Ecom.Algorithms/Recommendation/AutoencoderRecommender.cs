@@ -61,16 +61,12 @@ public sealed class AutoencoderRecommender : IRecommender
     /// by all items is excluded.
     /// </summary>
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         history.Validate(_itemIds.Length);
         contributions.Clear();
         var weights = history.Weights;
-        var unit = InverseLength(weights);
+        var unit = Embeddings.InverseLength(weights);
         var encoding = new AutoencoderPass(_net);
         for (var step = 0; step < Steps; step++)
         {
@@ -89,29 +85,14 @@ public sealed class AutoencoderRecommender : IRecommender
 
     /// <summary>Cosine of the decoder's vectors.</summary>
     /// <inheritdoc/>
-    public void Similar(int item, Span<float> scores)
-    {
-        var own = _net.Decoder.Row(item);
-        var length = TensorPrimitives.Norm(own);
-        for (var other = 0; other < _itemIds.Length; other++)
-        {
-            var row = _net.Decoder.Row(other);
-            var lengths = length * TensorPrimitives.Norm(row);
-            scores[other] = lengths > 0 ? TensorPrimitives.Dot(own, row) / lengths : 0;
-        }
-    }
+    public void Similar(int item, Span<float> scores) =>
+        Embeddings.Cosines(_net.Decoder.Weights, _net.Decoder.Inputs, item, scores[.._itemIds.Length]);
 
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer) => _net.Write(writer);
 
     internal static AutoencoderRecommender ReadBody(BinaryReader reader, string[] itemIds) =>
         new(itemIds, AutoencoderWeights.Read(reader, itemIds.Length));
-
-    private static float InverseLength(ReadOnlySpan<float> weights)
-    {
-        var squares = TensorPrimitives.SumOfSquares(weights);
-        return squares > 0 ? 1 / MathF.Sqrt(squares) : 0;
-    }
 
     private ReadOnlySpan<float> Input(int item) => _net.Inputs.AsSpan(item * _net.Hidden, _net.Hidden);
 
@@ -122,7 +103,7 @@ public sealed class AutoencoderRecommender : IRecommender
         var weights = history.Weights.ToArray();
         Array.Sort(items, weights);
         var encoding = new AutoencoderPass(_net);
-        encoding.Run(items, weights, InverseLength(weights));
+        encoding.Run(items, weights, Embeddings.InverseLength(weights));
         return encoding;
     }
 

@@ -104,11 +104,7 @@ public sealed class Blend : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var faded = history.Decay(_recency);
         var rented = ArrayPool<float>.Shared.Rent(_itemIds.Length);
@@ -119,7 +115,7 @@ public sealed class Blend : IRecommender
         {
             var read = _members[member].UsesOrder ? history : faded;
             _members[member].Score(read, own);
-            _members[member].BatchContributions(read, items, parts);
+            _members[member].Contributions(read, items, parts);
             var scale = _weights[member] * InverseDeviation(own);
             TensorPrimitives.MultiplyAdd(parts, scale, contributions, contributions);
         }

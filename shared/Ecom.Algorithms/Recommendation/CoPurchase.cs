@@ -90,8 +90,8 @@ public sealed class CoPurchase : IRecommender
     public void Score(History history, Span<float> scores) => _partners.Score(history, scores);
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        _partners.Contributions(history, item, contributions);
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions) =>
+        _partners.Contributions(history, items, contributions);
 
     /// <inheritdoc/>
     public void Similar(int item, Span<float> scores) => Score(new[] { item }, scores);
@@ -137,7 +137,7 @@ public sealed class CoPurchase : IRecommender
             var others = CountPairs(item, units, byItem, pairs);
             var values = others.ConvertAll(other => Value(
                 new PairEvidence(pairs[other], counts[item], counts[other], units.UserCount), options));
-            var best = TopItems.Select([.. values], options.Neighbours, floor: 0, exclude: []);
+            var best = TopItems.Select([.. values], options.Neighbours, exclude: []);
             partners[item] = Array.ConvertAll(best, one => one with { Item = others[one.Item] });
             together[item] = Array.ConvertAll(partners[item], one => one with { Score = pairs[one.Item] });
             others.ForEach(other => pairs[other] = 0);

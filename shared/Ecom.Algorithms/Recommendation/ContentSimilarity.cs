@@ -57,18 +57,7 @@ public sealed class ContentSimilarity : IRecommender
         }
 
         var weighed = attributes.Reweigh((_, attribute, weight) => weight * idf[attribute]);
-        var lengths = new float[ids.Length];
-        for (var item = 0; item < ids.Length; item++)
-        {
-            var sum = 0.0;
-            foreach (var weight in weighed.GetWeights(item))
-            {
-                sum += (double)weight * weight;
-            }
-
-            lengths[item] = (float)Math.Sqrt(sum);
-        }
-
+        var lengths = weighed.RowNorms();
         return new ContentSimilarity(
             ids, weighed.Reweigh((item, _, weight) => lengths[item] > 0 ? weight / lengths[item] : 0));
     }
@@ -85,11 +74,15 @@ public sealed class ContentSimilarity : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        for (var at = 0; at < history.Length; at++)
+        for (var row = 0; row < items.Length; row++)
         {
-            contributions[at] = history.Weights[at] * Cosine(history.Items[at], item);
+            for (var at = 0; at < history.Length; at++)
+            {
+                contributions[(row * history.Length) + at] =
+                    history.Weights[at] * Cosine(history.Items[at], items[row]);
+            }
         }
     }
 
@@ -115,12 +108,7 @@ public sealed class ContentSimilarity : IRecommender
         var (first, next) = (_vectors.Starts[item], _vectors.Starts[item + 1]);
         for (var entry = first; entry < next; entry++)
         {
-            var attribute = _vectors.Items[entry];
-            var share = weight * _vectors.Weights[entry];
-            for (var holder = _byAttribute.Starts[attribute]; holder < _byAttribute.Starts[attribute + 1]; holder++)
-            {
-                scores[_byAttribute.Items[holder]] += share * _byAttribute.Weights[holder];
-            }
+            _byAttribute.AddRow(_vectors.Items[entry], weight * _vectors.Weights[entry], scores);
         }
     }
 

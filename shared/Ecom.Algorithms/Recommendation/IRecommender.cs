@@ -45,24 +45,13 @@ public interface IRecommender
     ScoredItem[] Best(History history, int count, ReadOnlySpan<int> exclude) =>
         TopItems.ScoreAndSelect(this, history, count, exclude);
 
-    /// <summary>Computes each history item's contribution to the score of one item.</summary>
-    /// <param name="history">Items, each in [0, items).</param>
-    /// <param name="item">The item that is to be explained.</param>
-    /// <param name="contributions">Filled with one value per history item; a linear model's add up to the
-    /// score.</param>
-    void Contributions(History history, int item, Span<float> contributions);
-
-    /// <summary>Computes the contributions for several items, sharing common work.</summary>
+    /// <summary>Computes each history item's contribution to the scores of some items.</summary>
     /// <param name="history">Items, each in [0, items).</param>
     /// <param name="items">The items that are to be explained, each once.</param>
-    /// <param name="contributions">Receives one row of contributions per item.</param>
-    void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
-    {
-        for (var at = 0; at < items.Length; at++)
-        {
-            Contributions(history, items[at], contributions.Slice(at * history.Length, history.Length));
-        }
-    }
+    /// <param name="contributions">
+    /// Receives one row per item, with one value per history item. A linear model's row adds up to the score.
+    /// </param>
+    void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions);
 
     /// <summary>How similar every item is to one.</summary>
     /// <param name="item">The item, in [0, items).</param>

@@ -101,6 +101,35 @@ public sealed class Interactions
         return sums;
     }
 
+    /// <summary>The Euclidean length of each row.</summary>
+    internal float[] RowNorms()
+    {
+        var norms = new float[UserCount];
+        for (var row = 0; row < norms.Length; row++)
+        {
+            var sum = 0.0;
+            foreach (var weight in GetWeights(row))
+            {
+                sum += (double)weight * weight;
+            }
+
+            norms[row] = (float)Math.Sqrt(sum);
+        }
+
+        return norms;
+    }
+
+    /// <summary>Adds a multiple of one row to a dense vector.</summary>
+    internal void AddRow(int row, float factor, Span<float> sums)
+    {
+        var columns = GetItems(row);
+        var weights = GetWeights(row);
+        for (var at = 0; at < columns.Length; at++)
+        {
+            sums[columns[at]] += factor * weights[at];
+        }
+    }
+
     /// <summary>Returns a matrix with the same entries and new weights.</summary>
     /// <param name="weight">
     /// Maps a row, column and weight to the new weight, which must be finite and not negative.

@@ -66,7 +66,7 @@ public static class ItemNeighbours
             _ => interactions,
         };
         var byItem = weighed.Transpose();
-        var norms = Norms(byItem);
+        var norms = byItem.RowNorms();
         var shrinkage = (float)options.Shrinkage;
         Func<int, int, float, float> scale = options.Weighting == NeighbourWeighting.Bm25
             ? (_, _, sum) => sum
@@ -96,22 +96,5 @@ public static class ItemNeighbours
             var length = 1 - B + (B * lengths[item] / average);
             return weight * (K1 + 1) / ((K1 * length) + weight) * Idf(interactions, user);
         });
-    }
-
-    private static float[] Norms(Interactions byItem)
-    {
-        var norms = new float[byItem.UserCount];
-        for (var item = 0; item < norms.Length; item++)
-        {
-            var sum = 0.0;
-            foreach (var weight in byItem.GetWeights(item))
-            {
-                sum += (double)weight * weight;
-            }
-
-            norms[item] = (float)Math.Sqrt(sum);
-        }
-
-        return norms;
     }
 }

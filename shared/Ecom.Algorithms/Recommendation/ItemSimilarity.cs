@@ -28,8 +28,8 @@ public sealed class ItemSimilarity : IRecommender
     public void Score(History history, Span<float> scores) => _rows.Score(history, scores);
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        _rows.Contributions(history, item, contributions);
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions) =>
+        _rows.Contributions(history, items, contributions);
 
     /// <inheritdoc/>
     public void Similar(int item, Span<float> scores) => Score(new[] { item }, scores);
@@ -120,7 +120,7 @@ internal sealed class SimilaritySums(int items)
             _isTouched[touched[at]] = false;
         }
 
-        var best = TopItems.Select(_scores.AsSpan(0, _count), neighbours, floor: 0, exclude: []);
+        var best = TopItems.Select(_scores.AsSpan(0, _count), neighbours, exclude: []);
         for (var place = 0; place < best.Length; place++)
         {
             best[place] = best[place] with { Item = touched[best[place].Item] };

@@ -102,11 +102,14 @@ public sealed class LinearAutoencoder : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        for (var at = 0; at < history.Length; at++)
+        for (var row = 0; row < items.Length; row++)
         {
-            contributions[at] = history.Weights[at] * Row(history.Items[at])[item];
+            for (var at = 0; at < history.Length; at++)
+            {
+                contributions[(row * history.Length) + at] = history.Weights[at] * Row(history.Items[at])[items[row]];
+            }
         }
     }
 
@@ -133,12 +136,7 @@ public sealed class LinearAutoencoder : IRecommender
             var weights = byItem.GetWeights(item);
             for (var at = 0; at < users.Length; at++)
             {
-                var items = interactions.GetItems(users[at]);
-                var others = interactions.GetWeights(users[at]);
-                for (var other = 0; other < items.Length; other++)
-                {
-                    row[items[other]] += weights[at] * others[other];
-                }
+                interactions.AddRow(users[at], weights[at], row);
             }
         });
         return gram;

@@ -65,11 +65,7 @@ public sealed class NeighbourRegression : IRecommender
 
     /// <inheritdoc/>
     /// <remarks>A neighbour's vote is split among the history's items by their shares of the similarity.</remarks>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var nearest = Nearest(history);
         var (row, shares) = (new float[_itemIds.Length], new float[history.Length]);
@@ -78,7 +74,7 @@ public sealed class NeighbourRegression : IRecommender
         contributions.Clear();
         foreach (var (neighbour, (user, similarity)) in nearest.Index())
         {
-            Add(_users, user, 1, row);
+            _users.AddRow(user, 1, row);
             for (var at = 0; at < shares.Length; at++)
             {
                 shares[at] = Weight(history, at) * row[history.Items[at]] * votes[neighbour] / similarity;
@@ -93,7 +89,7 @@ public sealed class NeighbourRegression : IRecommender
                 }
             }
 
-            Add(_users, user, -1, row);
+            _users.AddRow(user, -1, row);
         }
     }
 
@@ -128,7 +124,7 @@ public sealed class NeighbourRegression : IRecommender
         var shared = sums.AsSpan(users, users);
         for (var at = 0; at < history.Length; at++)
         {
-            Add(_byItem, history.Items[at], Weight(history, at), sums);
+            _byItem.AddRow(history.Items[at], Weight(history, at), sums);
             foreach (var user in _byItem.GetItems(history.Items[at]))
             {
                 shared[user]++;
@@ -139,7 +135,7 @@ public sealed class NeighbourRegression : IRecommender
         // has been truncated, contains most of it.
         var most = Math.Max(LongHistory, 0.9 * history.Length);
         var nearest = Array.FindAll(
-            TopItems.Select(sums.AsSpan(0, users), _neighbours, floor: 0, exclude: []),
+            TopItems.Select(sums.AsSpan(0, users), _neighbours, exclude: []),
             one => sums[users + one.Item] < Math.Min(most, _users.GetItems(one.Item).Length));
         ArrayPool<float>.Shared.Return(sums);
         return nearest;
@@ -182,17 +178,7 @@ public sealed class NeighbourRegression : IRecommender
         sums.Clear();
         for (var neighbour = 0; neighbour < nearest.Length; neighbour++)
         {
-            Add(_users, nearest[neighbour].Item, votes[neighbour], sums);
-        }
-    }
-
-    private static void Add(Interactions matrix, int row, float factor, Span<float> sums)
-    {
-        var columns = matrix.GetItems(row);
-        var weights = matrix.GetWeights(row);
-        for (var at = 0; at < columns.Length; at++)
-        {
-            sums[columns[at]] += factor * weights[at];
+            _users.AddRow(nearest[neighbour].Item, votes[neighbour], sums);
         }
     }
 }

@@ -66,12 +66,15 @@ internal sealed class NeighbourRows
         }
     }
 
-    /// <summary>Splits the score of an item among the items of the history.</summary>
-    public void Contributions(History history, int item, Span<float> contributions)
+    /// <summary>Splits the score of each item among the items of the history.</summary>
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        for (var at = 0; at < history.Length; at++)
+        for (var row = 0; row < items.Length; row++)
         {
-            contributions[at] = history.Weights[at] * Value(history.Items[at], item);
+            for (var at = 0; at < history.Length; at++)
+            {
+                contributions[(row * history.Length) + at] = history.Weights[at] * Value(history.Items[at], items[row]);
+            }
         }
     }
 

@@ -74,15 +74,11 @@ public sealed class NeuralFactors : IRecommender
     /// sum to the score.
     /// </summary>
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         history.Validate(_itemIds.Length);
         var pass = new NeuralFactorsPass(_net, User(history));
-        var scale = InverseLength(history.Weights);
+        var scale = Embeddings.InverseLength(history.Weights);
         for (var row = 0; row < items.Length; row++)
         {
             pass.Run(Vector(_net.Items, items[row]), ItemFirst(items[row]));
@@ -97,29 +93,14 @@ public sealed class NeuralFactors : IRecommender
 
     /// <summary>The cosine similarity of the target item embeddings.</summary>
     /// <inheritdoc/>
-    public void Similar(int item, Span<float> scores)
-    {
-        var own = Vector(_net.Items, item);
-        var length = TensorPrimitives.Norm(own);
-        for (var other = 0; other < _itemIds.Length; other++)
-        {
-            var vector = Vector(_net.Items, other);
-            var lengths = length * TensorPrimitives.Norm(vector);
-            scores[other] = lengths > 0 ? TensorPrimitives.Dot(own, vector) / lengths : 0;
-        }
-    }
+    public void Similar(int item, Span<float> scores) =>
+        Embeddings.Cosines(_net.Items, 2 * _net.Factors, item, scores[.._itemIds.Length]);
 
     /// <inheritdoc/>
     public void WriteBody(BinaryWriter writer) => _net.Write(writer);
 
     internal static NeuralFactors ReadBody(BinaryReader reader, string[] itemIds) =>
         new(itemIds, NeuralFactorsWeights.Read(reader, itemIds.Length));
-
-    private static float InverseLength(ReadOnlySpan<float> weights)
-    {
-        var squares = TensorPrimitives.SumOfSquares(weights);
-        return squares > 0 ? 1 / MathF.Sqrt(squares) : 0;
-    }
 
     private ReadOnlySpan<float> Vector(float[] vectors, int item) =>
         vectors.AsSpan(item * 2 * _net.Factors, 2 * _net.Factors);
@@ -132,7 +113,7 @@ public sealed class NeuralFactors : IRecommender
     {
         var (items, weights) = (history.Items.ToArray(), history.Weights.ToArray());
         Array.Sort(items, weights);
-        var scale = InverseLength(weights);
+        var scale = Embeddings.InverseLength(weights);
         var user = new float[2 * _net.Factors];
         for (var at = 0; at < items.Length; at++)
         {

@@ -41,7 +41,8 @@ public sealed class Popularity : IRecommender
     public void Score(History history, Span<float> scores) => _weights.CopyTo(scores);
 
     /// <summary>Returns zeros, because the history is ignored.</summary>
-    public void Contributions(History history, int item, Span<float> contributions) => contributions.Clear();
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions) =>
+        contributions.Clear();
 
     /// <summary>Returns the popularity scores, because this model has no notion of similarity.</summary>
     public void Similar(int item, Span<float> scores) => _weights.CopyTo(scores);

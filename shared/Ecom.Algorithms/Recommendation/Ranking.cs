@@ -17,6 +17,7 @@ public static class Ranking
     /// <param name="excluded">Row u: items that are never recommended to user u.</param>
     /// <param name="count">Maximum number.</param>
     /// <param name="threads">The number of threads. It does not affect the result.</param>
+    /// <param name="rerank">Chooses the list from a user's best items. By default, it has all of them.</param>
     /// <param name="cancellation">Cancels the ranking.</param>
     public static int[][] All(
         IRecommender model,
@@ -25,43 +26,13 @@ public static class Ranking
         Interactions excluded,
         int count,
         int threads,
+        Func<ScoredItem[], int[]>? rerank = null,
         CancellationToken cancellation = default)
     {
         var lists = new int[users.Count][];
-        void Select(int at, ReadOnlySpan<float> scores) => lists[at] = Array.ConvertAll(
-            TopItems.Select(scores, count, floor: 0, excluded.GetItems(users[at])), one => one.Item);
-
-        ForBatches(model, histories, users, threads, Select, cancellation);
-        return lists;
-    }
-
-    /// <summary>Returns every user's best items, re-ranked by <see cref="Diversity"/>.</summary>
-    /// <param name="model">The model.</param>
-    /// <param name="histories">The users' histories.</param>
-    /// <param name="users">The users to rank for.</param>
-    /// <param name="excluded">Row u: items that are never recommended to user u.</param>
-    /// <param name="isPopular">One entry per item.</param>
-    /// <param name="strength">0 to 1.</param>
-    /// <param name="count">Maximum number.</param>
-    /// <param name="threads">The number of threads. It does not affect the result.</param>
-    /// <param name="cancellation">Cancels the ranking.</param>
-    public static int[][] AllDiverse(
-        IRecommender model,
-        HistorySet histories,
-        IReadOnlyList<int> users,
-        Interactions excluded,
-        bool[] isPopular,
-        double strength,
-        int count,
-        int threads,
-        CancellationToken cancellation = default)
-    {
-        var lists = new int[users.Count][];
-        void Select(int at, ReadOnlySpan<float> scores)
-        {
-            var pool = TopItems.Select(scores, Diversity.Pool, floor: 0, excluded.GetItems(users[at]));
-            lists[at] = Diversity.Rank(pool, isPopular, strength, count);
-        }
+        rerank ??= best => Array.ConvertAll(best, one => one.Item);
+        void Select(int at, ReadOnlySpan<float> scores) =>
+            lists[at] = rerank(TopItems.Select(scores, count, excluded.GetItems(users[at])));
 
         ForBatches(model, histories, users, threads, Select, cancellation);
         return lists;

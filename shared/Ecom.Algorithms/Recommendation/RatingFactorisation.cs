@@ -132,12 +132,7 @@ public sealed class RatingFactorisation
     {
         var random = new Random(options.Seed);
         var validation = new bool[ratings.Count];
-        var users = new int[ratings.Count];
-        for (var user = 0; user < ratings.UserCount; user++)
-        {
-            users.AsSpan(ratings.Starts[user]..ratings.Starts[user + 1]).Fill(user);
-        }
-
+        var users = SparseRows.FindRows(ratings.Starts);
         for (var at = 0; at < validation.Length; at++)
         {
             validation[at] = random.NextDouble() < options.ValidationShare;

@@ -25,7 +25,7 @@ public static class RecommenderExtensions
     {
         var list = new RecommendedItem[best.Length];
         var contributions = new float[best.Length * history.Length];
-        model.BatchContributions(history, Array.ConvertAll(best, one => one.Item), contributions);
+        model.Contributions(history, Array.ConvertAll(best, one => one.Item), contributions);
         for (var place = 0; place < best.Length; place++)
         {
             var own = contributions.AsSpan(place * history.Length, history.Length);
@@ -40,7 +40,7 @@ public static class RecommenderExtensions
     {
         var scores = new float[model.ItemIds.Count];
         model.Similar(item, scores);
-        return TopItems.Select(scores, count, floor: 0, exclude: [item]);
+        return TopItems.Select(scores, count, exclude: [item]);
     }
 
     private static int Strongest(History history, ReadOnlySpan<float> contributions)

@@ -80,12 +80,7 @@ public static class RecommenderFormat
     {
         var starts = ReadArray<int>(reader, rowCount + 1L);
         var columns = ReadArray<int>(reader, starts[^1]);
-        var rows = new int[columns.Length];
-        for (var row = 0; row < rowCount; row++)
-        {
-            rows.AsSpan(starts[row]..starts[row + 1]).Fill(row);
-        }
-
+        var rows = SparseRows.FindRows(starts);
         return Interactions.Create(rowCount, columnCount, rows, columns, ReadArray<float>(reader, starts[^1]));
     }
 

@@ -77,7 +77,7 @@ public sealed class SequentialRules : IRecommender
             touched.Sort();
             var values = touched.Select(
                 other => other == item ? 0 : sums[other] / MathF.Pow(occurrences[other], options.PopularityPower));
-            var best = TopItems.Select([.. values], options.Neighbours, floor: 0, exclude: []);
+            var best = TopItems.Select([.. values], options.Neighbours, exclude: []);
             var divisor = MathF.Pow(occurrences[item], options.SourcePower);
             rows[item] = Array.ConvertAll(best, one => new ScoredItem(touched[one.Item], one.Score / divisor));
             touched.ForEach(other => sums[other] = 0);
@@ -99,11 +99,15 @@ public sealed class SequentialRules : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
-        for (var at = 0; at < history.Length; at++)
+        for (var row = 0; row < items.Length; row++)
         {
-            contributions[at] = Weight(history, at) * _rules.Value(history.Items[at], item);
+            for (var at = 0; at < history.Length; at++)
+            {
+                contributions[(row * history.Length) + at] =
+                    Weight(history, at) * _rules.Value(history.Items[at], items[row]);
+            }
         }
     }
 

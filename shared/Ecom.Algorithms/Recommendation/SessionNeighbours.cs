@@ -106,11 +106,7 @@ public sealed class SessionNeighbours : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         contributions.Clear();
         var shared = new float[history.Length];
@@ -261,7 +257,7 @@ public sealed class SessionNeighbours : IRecommender
             scratch.Sums[session] = 0;
         }
 
-        var nearest = TopItems.Select(similarities, _options.Neighbours, floor: 0, exclude: []);
+        var nearest = TopItems.Select(similarities, _options.Neighbours, exclude: []);
         return nearest.Select(one => (scratch.Sessions[one.Item], one.Score));
     }
 

@@ -70,14 +70,6 @@ public sealed class Sessions
     public ReadOnlySpan<int> GetItems(int session) => Items.AsSpan(Starts[session]..Starts[session + 1]);
 
     /// <summary>Returns the sessions × items count matrix, for methods that ignore order.</summary>
-    public Interactions ToInteractions()
-    {
-        var sessions = new int[Items.Length];
-        for (var session = 0; session < Count; session++)
-        {
-            sessions.AsSpan(Starts[session]..Starts[session + 1]).Fill(session);
-        }
-
-        return Interactions.Create(Count, ItemCount, sessions, Items);
-    }
+    public Interactions ToInteractions() =>
+        Interactions.Create(Count, ItemCount, SparseRows.FindRows(Starts), Items);
 }

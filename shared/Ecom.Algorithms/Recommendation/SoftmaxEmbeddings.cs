@@ -79,16 +79,11 @@ public sealed class SoftmaxEmbeddings : IRecommender
         }
 
         scores.Clear();
-        var packed = _packed.Value;
-        packed.MultiplyAdd(visitors, _length, scores, _itemIds.Length, users.Length, 0, packed.PanelCount);
+        _packed.Value.MultiplyAdd(visitors, _length, scores, _itemIds.Length, users.Length);
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var scale = FoldIn(history, new float[_length]);
         for (var at = 0; at < history.Length; at++)

@@ -20,6 +20,18 @@ internal static class SparseRows
         return starts;
     }
 
+    /// <summary>Returns the row of each entry, which reverses <see cref="FindStarts"/>.</summary>
+    public static int[] FindRows(int[] starts)
+    {
+        var rows = new int[starts[^1]];
+        for (var row = 0; row + 1 < starts.Length; row++)
+        {
+            rows.AsSpan(starts[row]..starts[row + 1]).Fill(row);
+        }
+
+        return rows;
+    }
+
     /// <summary>Groups entries by user and keeps their order. Without values, each entry has the value 1.</summary>
     /// <exception cref="ArgumentException">Lengths differ, or an index is out of range.</exception>
     public static (int[] Starts, int[] Items, float[] Values) Group(

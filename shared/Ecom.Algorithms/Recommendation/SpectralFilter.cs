@@ -97,8 +97,7 @@ public sealed class SpectralFilter : IRecommender
         }
 
         scores.Clear();
-        var packed = _decomposition.Packed.Value;
-        packed.MultiplyAdd(vectors, _length, scores, _itemIds.Length, users.Length, 0, packed.PanelCount);
+        _decomposition.Packed.Value.MultiplyAdd(vectors, _length, scores, _itemIds.Length, users.Length);
         for (var at = 0; at < users.Length; at++)
         {
             var own = scores.Slice(at * _itemIds.Length, _itemIds.Length);
@@ -107,11 +106,7 @@ public sealed class SpectralFilter : IRecommender
     }
 
     /// <inheritdoc/>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var (target, shares) = (new float[_length], new float[history.Length]);
         for (var at = 0; at < history.Length; at++)

@@ -24,16 +24,14 @@ internal static class TopItems
     {
         var scores = new float[model.ItemIds.Count];
         model.Score(history, scores);
-        return Select(scores, count, floor: 0, exclude);
+        return Select(scores, count, exclude);
     }
 
-    /// <summary>The <paramref name="count"/> best items with a score above <paramref name="floor"/>, ties by ascending
-    /// item.</summary>
+    /// <summary>The <paramref name="count"/> best items with a score above 0, ties by ascending item.</summary>
     /// <param name="scores">Score of each item; NaN is never selected.</param>
     /// <param name="count">Maximum number.</param>
-    /// <param name="floor">Only scores strictly greater are selected.</param>
     /// <param name="exclude">Items never to select.</param>
-    public static ScoredItem[] Select(ReadOnlySpan<float> scores, int count, float floor, ReadOnlySpan<int> exclude)
+    public static ScoredItem[] Select(ReadOnlySpan<float> scores, int count, ReadOnlySpan<int> exclude)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(count);
         if (count == 0)
@@ -41,11 +39,9 @@ internal static class TopItems
             return [];
         }
 
-        if (count >= PrefilterCount && scores.Length >= PrefilterRatio * count && floor >= 0)
-        {
-            floor = Math.Max(floor, EstimateFloor(scores, count + exclude.Length));
-        }
-
+        var floor = count >= PrefilterCount && scores.Length >= PrefilterRatio * count
+            ? EstimateFloor(scores, count + exclude.Length)
+            : 0;
         var best = new BestItems(Math.Min(count, scores.Length), floor, scores.Length, exclude);
         var item = 0;
         for (; item + Lanes <= scores.Length; item += Lanes)

@@ -84,11 +84,7 @@ public sealed class UserNeighbours : IRecommender
     /// <remarks>
     /// A history item's contribution is its share of the similarity of the neighbours who have the item.
     /// </remarks>
-    public void Contributions(History history, int item, Span<float> contributions) =>
-        BatchContributions(history, [item], contributions);
-
-    /// <inheritdoc/>
-    public void BatchContributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
+    public void Contributions(History history, ReadOnlySpan<int> items, Span<float> contributions)
     {
         var norm = Norm(history.Items, history.Weights);
         var (inHistory, requested) = (IndexItems(history.Items), IndexItems(items));
@@ -178,13 +174,7 @@ public sealed class UserNeighbours : IRecommender
         similarity.Clear();
         for (var at = 0; at < history.Length; at++)
         {
-            var holders = _byItem.GetItems(history.Items[at]);
-            var weights = _byItem.GetWeights(history.Items[at]);
-            var own = GetWeight(history, at);
-            for (var holder = 0; holder < holders.Length; holder++)
-            {
-                similarity[holders[holder]] += own * weights[holder];
-            }
+            _byItem.AddRow(history.Items[at], GetWeight(history, at), similarity);
         }
 
         // A user without items may get 0 / 0, which is never selected.
@@ -192,7 +182,7 @@ public sealed class UserNeighbours : IRecommender
         TensorPrimitives.Multiply(_norms, Norm(history.Items, history.Weights), scales);
         TensorPrimitives.Add(scales, _options.Shrinkage, scales);
         TensorPrimitives.Divide(similarity, scales, similarity);
-        var nearest = TopItems.Select(similarity, _options.Neighbours, floor: 0, exclude: []);
+        var nearest = TopItems.Select(similarity, _options.Neighbours, exclude: []);
         ArrayPool<float>.Shared.Return(rented);
         _last = new Neighbourhood([.. history.Items], [.. history.Weights], nearest);
         return nearest;

@@ -87,15 +87,14 @@ internal sealed class RankingRun(
         var wanted = new float[data.All.ItemIds.Count];
         Fit(MethodConfig.Create("popularity")).Model.Score(History.Empty, wanted);
         var popular = Diversity.FindPopular(wanted);
-        return Measure(Diverse, fitted, (users, excluded) => Ranking.AllDiverse(
+        return Measure(Diverse, fitted, (users, excluded) => Ranking.All(
             blend,
             _histories,
             users,
             excluded,
-            popular,
-            Diversity.DefaultStrength,
-            RankingScores.Long,
+            Diversity.Pool,
             options.Threads,
+            pool => Diversity.Rank(pool, popular, Diversity.DefaultStrength, RankingScores.Long),
             cancellation));
     }
 
@@ -125,7 +124,7 @@ internal sealed class RankingRun(
 
     private EvaluatedModel Measure(string name, (IRecommender Model, (double Wall, double Cpu) Time) fitted) =>
         Measure(name, fitted.Time, (users, excluded) => Ranking.All(
-            fitted.Model, _histories, users, excluded, RankingScores.Long, options.Threads, cancellation));
+            fitted.Model, _histories, users, excluded, RankingScores.Long, options.Threads, null, cancellation));
 
     private EvaluatedModel Measure(
         string name, (double Wall, double Cpu) fitted, Func<int[], Interactions, int[][]> rank)

@@ -52,7 +52,7 @@ public sealed class HeldOut
         var gains = new double[Users.Count];
         void Measure(int at, ReadOnlySpan<float> scores)
         {
-            var best = TopItems.Select(scores, Cutoff, floor: 0, GetExcluded(Users[at]));
+            var best = TopItems.Select(scores, Cutoff, GetExcluded(Users[at]));
             gains[at] = RankingMetrics.Ndcg(
                 Array.ConvertAll(best, one => one.Item), new HashSet<int>([.. GetTargets(Users[at])]), Cutoff);
         }

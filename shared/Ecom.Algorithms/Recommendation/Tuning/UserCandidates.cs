@@ -38,7 +38,7 @@ internal sealed class UserCandidates
             for (var at = 0; at < users.Length; at++)
             {
                 var part = own.Slice(at * items, items);
-                unions[at].UnionWith(TopItems.Select(part, each, floor: 0, heldOut.GetExcluded(users[at]))
+                unions[at].UnionWith(TopItems.Select(part, each, heldOut.GetExcluded(users[at]))
                     .Select(one => one.Item));
                 TensorPrimitives.Multiply(part, Blend.InverseDeviation(part), part);
             }

@@ -16,7 +16,6 @@ public sealed class LifetimeModelTests
     {
         Assert.Equal(1.226, _betaGeometric.ExpectedPurchases(new PurchaseHistory(2, 30.43, 38.86), Weeks), 0.001);
         Assert.Equal(0.9979, _pareto.ProbabilityAlive(new PurchaseHistory(26, 30.86, 31)), 0.0001);
-        Assert.Equal(35.17, new SpendModel([6.25, 3.74, 15.44], 0).ExpectedValue(0, 0), 0.1);
     }
 
     [Fact]

@@ -87,7 +87,7 @@ public sealed class AlternatingLeastSquaresTests
         var (scores, parts) = (new float[20], new float[3]);
 
         model.Score(history, scores);
-        model.Contributions(history, 5, parts);
+        model.Contributions(history, [5], parts);
 
         Assert.Equal(scores[5], parts.Sum(), 1e-4);
     }

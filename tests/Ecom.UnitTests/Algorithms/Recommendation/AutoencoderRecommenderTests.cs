@@ -36,10 +36,10 @@ public sealed class AutoencoderRecommenderTests
         var model = Random(items: 9, hidden: 6, latent: 3, layers: 3);
         var history = History.Create([7, 2, 4], [1, 2, 0.5f]);
         var (five, six, both) = (new float[3], new float[3], new float[6]);
-        model.Contributions(history, 5, five);
-        model.Contributions(history, 6, six);
+        model.Contributions(history, [5], five);
+        model.Contributions(history, [6], six);
 
-        model.BatchContributions(history, [5, 6], both);
+        model.Contributions(history, [5, 6], both);
 
         Assert.Equal([.. five, .. six], both);
     }
@@ -52,8 +52,8 @@ public sealed class AutoencoderRecommenderTests
         var model = Random(items: 9, hidden: 6, latent: 3, layers);
         var history = History.Create([7, 2, 4], [1, 2, 0.5f]);
         var (five, six) = (new float[3], new float[3]);
-        model.Contributions(history, 5, five);
-        model.Contributions(history, 6, six);
+        model.Contributions(history, [5], five);
+        model.Contributions(history, [6], six);
 
         // All scores share one constant, so compare differences between two items.
         var (with, without) = (new float[9], new float[9]);

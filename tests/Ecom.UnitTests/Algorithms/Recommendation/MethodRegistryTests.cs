@@ -73,7 +73,7 @@ public sealed class MethodRegistryTests
         var (history, contributions) = (SampleShops.History(3, 4, 5), new float[3]);
 
         var best = model.Recommend(history, 1, history)[0];
-        model.Contributions(history, best.Item, contributions);
+        model.Contributions(history, [best.Item], contributions);
 
         Assert.Equal(best.Score, contributions.Sum(), 1e-3);
     }

@@ -35,7 +35,7 @@ public sealed class NeuralFactorsTests
         var model = new NeuralFactors(["a", "b"], _tiny);
         var contributions = new float[1];
 
-        model.Contributions(SampleShops.History(0), 1, contributions);
+        model.Contributions(SampleShops.History(0), [1], contributions);
 
         // By the user's vector: −0.5 and 2 · (1·1 + 2·−1) = −2; times (2, 1).
         Assert.Equal(-3, contributions[0], 1e-5);
@@ -46,10 +46,10 @@ public sealed class NeuralFactorsTests
     {
         var model = new NeuralFactors(["a", "b"], _tiny);
         var (first, second, both) = (new float[2], new float[2], new float[4]);
-        model.Contributions(SampleShops.History(0, 1), 0, first);
-        model.Contributions(SampleShops.History(0, 1), 1, second);
+        model.Contributions(SampleShops.History(0, 1), [0], first);
+        model.Contributions(SampleShops.History(0, 1), [1], second);
 
-        model.BatchContributions(SampleShops.History(0, 1), [0, 1], both);
+        model.Contributions(SampleShops.History(0, 1), [0, 1], both);
 
         Assert.Equal([.. first, .. second], both);
     }

@@ -73,5 +73,5 @@ public sealed class QuantisedIndexTests
     private static ScoredItem[] ByAllProducts(float[] vectors, float[] visitor, int count, int[] exclude) =>
         TopItems.Select(
             [.. vectors.Chunk(visitor.Length).Select(vector => TensorPrimitives.Dot<float>(vector, visitor))],
-            count, floor: 0, exclude);
+            count, exclude);
 }

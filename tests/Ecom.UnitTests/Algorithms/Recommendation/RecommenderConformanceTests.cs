@@ -62,11 +62,11 @@ public sealed class RecommenderConformanceTests
         var (together, alone) = (new float[4 * 2], new float[2]);
         int[] items = [4, 5, 13, 6];
 
-        model.BatchContributions(SampleShops.History(3, 12), items, together);
+        model.Contributions(SampleShops.History(3, 12), items, together);
 
         for (var at = 0; at < items.Length; at++)
         {
-            model.Contributions(SampleShops.History(3, 12), items[at], alone);
+            model.Contributions(SampleShops.History(3, 12), [items[at]], alone);
             Assert.All(
                 alone.Zip(together[(2 * at)..((2 * at) + 2)]),
                 pair => Assert.Equal(pair.First, pair.Second, 1e-4));
@@ -82,9 +82,9 @@ public sealed class RecommenderConformanceTests
         long BytesFor(int[] items)
         {
             var parts = new float[items.Length * 2];
-            model.BatchContributions(SampleShops.History(3, 12), items, parts);
+            model.Contributions(SampleShops.History(3, 12), items, parts);
             var before = GC.GetAllocatedBytesForCurrentThread();
-            model.BatchContributions(SampleShops.History(3, 12), items, parts);
+            model.Contributions(SampleShops.History(3, 12), items, parts);
             return GC.GetAllocatedBytesForCurrentThread() - before;
         }
 

@@ -55,7 +55,7 @@ public sealed class SessionModelTests
             model.Score(SampleShops.History(2, 5, 3), scores);
             for (var item = 0; item < 20; item++)
             {
-                model.Contributions(SampleShops.History(2, 5, 3), item, parts);
+                model.Contributions(SampleShops.History(2, 5, 3), [item], parts);
                 Assert.Equal(scores[item], parts.Sum(), 1e-3 * (1 + scores[item]));
             }
         });

@@ -41,7 +41,7 @@ public sealed class SpectralFilterTests
         var (alone, together, parts) = (new float[20], new float[40], new float[3]);
 
         model.Score(SampleShops.History(3, 5, 12), alone);
-        model.Contributions(SampleShops.History(3, 5, 12), 7, parts);
+        model.Contributions(SampleShops.History(3, 5, 12), [7], parts);
         Assert.Equal(alone[7], parts.Sum(), 1e-5);
 
         model.ScoreMany(HistorySet.From(data), [9, 2], together);

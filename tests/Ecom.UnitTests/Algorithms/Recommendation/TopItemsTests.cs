@@ -16,7 +16,7 @@ public sealed class TopItemsTests
         var scores = Enumerable.Range(0, 333).Select(_ => random.Next(-5, 40) / 8f).ToArray();
         int[] exclude = [.. Enumerable.Range(0, 60).Select(_ => random.Next(333))];
 
-        var best = TopItems.Select(scores, count, floor: 0, exclude);
+        var best = TopItems.Select(scores, count, exclude);
 
         var sorted = scores.Select((score, item) => new ScoredItem(item, score))
             .Where(one => one.Score > 0 && !exclude.Contains(one.Item))
@@ -38,7 +38,7 @@ public sealed class TopItemsTests
             .Where(one => one.Score > 0).OrderByDescending(one => one.Score).ThenBy(one => one.Item).ToArray();
         int[] exclude = [.. sorted[1..].Take(sorted.Length / 10).Select(one => one.Item)];
 
-        var best = TopItems.Select(scores, 300, floor: 0, exclude);
+        var best = TopItems.Select(scores, 300, exclude);
 
         Assert.Equal(sorted.ExceptBy(exclude, one => one.Item).Take(300), best);
     }
@@ -48,15 +48,15 @@ public sealed class TopItemsTests
     {
         float[] scores = [float.NaN, 0, 1, .. Enumerable.Repeat(float.NaN, 20), 2, float.NegativeInfinity];
 
-        var best = TopItems.Select(scores, 10, floor: 0, exclude: []);
+        var best = TopItems.Select(scores, 10, exclude: []);
 
         Assert.Equal([new ScoredItem(23, 2), new ScoredItem(2, 1)], best);
     }
 
     [Fact]
     public void Items_that_do_not_exist_may_be_excluded() =>
-        Assert.Single(TopItems.Select([1f, 2f], 5, floor: 0, exclude: [-1, 1, 77]));
+        Assert.Single(TopItems.Select([1f, 2f], 5, exclude: [-1, 1, 77]));
 
     [Fact]
-    public void A_count_of_zero_selects_nothing() => Assert.Empty(TopItems.Select([1f], 0, floor: 0, exclude: []));
+    public void A_count_of_zero_selects_nothing() => Assert.Empty(TopItems.Select([1f], 0, exclude: []));
 }

@@ -55,7 +55,7 @@ public sealed class UserNeighboursTests
         var (scores, parts) = (new float[20], new float[3]);
 
         model.Score(SampleShops.History(1, 2, 11), scores);
-        model.Contributions(SampleShops.History(1, 2, 11), 5, parts);
+        model.Contributions(SampleShops.History(1, 2, 11), [5], parts);
 
         Assert.Equal(scores[5], parts.Sum(), 1e-3);
     }
