@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Security.Cryptography;
-using System.Text;
 using Ecom.Algorithms.Segmentation;
 using Ecom.Training.Tasks;
 
@@ -65,15 +62,8 @@ internal sealed record OrderHistory
     public static async Task<OrderHistory> ReadAsync(
         IAsyncEnumerable<OrderLine> lines, string source, int? historyDays, CancellationToken cancellation)
     {
-        var orders = new List<OrderLine>();
-        await foreach (var line in lines.WithCancellation(cancellation))
-        {
-            if (line is { CustomerId: not null, Cancelled: false })
-            {
-                orders.Add(line);
-            }
-        }
-
+        var orders = await lines.Where(line => line is { CustomerId: not null, Cancelled: false })
+            .ToListAsync(cancellation);
         if (orders.Count == 0)
         {
             throw new TrainingException(
@@ -95,7 +85,8 @@ internal sealed record OrderHistory
             {
                 Source = source,
                 Rows = recent.Length,
-                Checksum = Checksum(recent),
+                Checksum = TextChecksum.Compute(
+                    recent, order => $"{order.OrderId}\0{order.CustomerId}\0{order.At.UtcTicks}\0{order.Kept}\n"),
                 From = recent[0].At,
                 To = newest,
             },
@@ -117,18 +108,5 @@ internal sealed record OrderHistory
             asOf);
         return Array.ConvertAll(
             rows, row => row with { AgeDays = Rfm.DaysBetween(first[buyers[row.Customer]], asOf) });
-    }
-
-    private static string Checksum(IEnumerable<OrderLine> orders)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var order in orders)
-        {
-            hash.AppendData(Encoding.UTF8.GetBytes(string.Create(
-                CultureInfo.InvariantCulture,
-                $"{order.OrderId}\0{order.CustomerId}\0{order.At.UtcTicks}\0{order.Kept}\n")));
-        }
-
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 }

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Security.Cryptography;
-using System.Text;
 using Ecom.Training.Tasks;
 
 namespace Ecom.Training.Data;
@@ -43,12 +40,7 @@ internal sealed record RatingHistory
     public static async Task<RatingHistory> ReadAsync(
         IAsyncEnumerable<RatingLine> lines, string source, int? historyDays, CancellationToken cancellation)
     {
-        var ratings = new List<RatingLine>();
-        await foreach (var line in lines.WithCancellation(cancellation))
-        {
-            ratings.Add(line);
-        }
-
+        var ratings = await lines.ToListAsync(cancellation);
         if (ratings.Count == 0)
         {
             throw new TrainingException(
@@ -72,22 +64,11 @@ internal sealed record RatingHistory
             {
                 Source = source,
                 Rows = recent.Length,
-                Checksum = Checksum(recent),
+                Checksum = TextChecksum.Compute(
+                    recent, one => $"{one.Visitor}\0{one.ProductId}\0{one.At.UtcTicks}\0{one.Rating}\n"),
                 From = recent[0].At,
                 To = newest,
             },
         };
-    }
-
-    private static string Checksum(IEnumerable<RatingLine> ratings)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var one in ratings)
-        {
-            hash.AppendData(Encoding.UTF8.GetBytes(string.Create(
-                CultureInfo.InvariantCulture, $"{one.Visitor}\0{one.ProductId}\0{one.At.UtcTicks}\0{one.Rating}\n")));
-        }
-
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 }

@@ -11,30 +11,31 @@ internal sealed class AutoencoderNetwork : Network
     private const double WideShare = 0.1;
     private const double WideLogVariance = 10;
 
+    // The weight of the previous epoch's posterior in the prior, which keeps the encoder from forgetting.
+    private const double OldPosteriorShare = 0.75;
+    private const int EncoderPasses = 3;
+
     // Fields, since a temporary scalar may be freed while libtorch reads it.
     private static readonly TorchSharp.Scalar _half = 0.5;
     private static readonly TorchSharp.Scalar _logTwoPi = Math.Log(2 * Math.PI);
 
-    private readonly Interactions _data;
     private readonly VariationalAutoencoderOptions _options;
     private readonly VariationalEncoder _encoder;
     private readonly VariationalEncoder _previousEncoder;
     private readonly Linear _decoder;
     private readonly Adam _encoderOptimiser;
     private readonly Adam _decoderOptimiser;
-    private readonly Random _random;
     private readonly Tensor _zero = zeros(1);
     private readonly Tensor _wide = tensor(new[] { (float)WideLogVariance });
     private readonly TorchSharp.Scalar _gamma;
-    private readonly TorchSharp.Scalar _standardShare;
-    private readonly TorchSharp.Scalar _oldShare;
+    private readonly TorchSharp.Scalar _standardShare = Math.Log(1 - WideShare - OldPosteriorShare);
+    private readonly TorchSharp.Scalar _oldShare = Math.Log(OldPosteriorShare);
     private readonly TorchSharp.Scalar _wideShare = Math.Log(WideShare);
 
     public AutoencoderNetwork(Interactions data, VariationalAutoencoderOptions options)
+        : base(data, options)
     {
-        _data = data;
         _options = options;
-        _random = new Random(options.Seed);
         _encoder = new VariationalEncoder(data.ItemCount, options);
         _previousEncoder = new VariationalEncoder(data.ItemCount, options);
         _previousEncoder.eval();
@@ -43,29 +44,27 @@ internal sealed class AutoencoderNetwork : Network
         _encoderOptimiser = new Adam(_encoder.parameters(), options.LearningRate);
         _decoderOptimiser = new Adam(_decoder.parameters(), options.LearningRate);
         _gamma = options.Gamma;
-        _standardShare = Math.Log(1 - WideShare - options.OldPosteriorShare);
-        _oldShare = Math.Log(Math.Max(options.OldPosteriorShare, double.Epsilon));
     }
 
     /// <inheritdoc/>
     public override void RunEpoch(CancellationToken cancellation)
     {
         _encoder.train();
-        for (var pass = 0; pass < _options.EncoderPasses; pass++)
+        for (var pass = 0; pass < EncoderPasses; pass++)
         {
-            ForEachBatch(_encoderOptimiser, EncoderLoss, cancellation);
+            RunPass(_encoderOptimiser, users => EncoderLoss(DenseRows.ToTensor(Data, users)), cancellation);
         }
 
         _encoder.eval();
         _previousEncoder.load_state_dict(_encoder.state_dict());
-        ForEachBatch(_decoderOptimiser, DecoderLoss, cancellation);
+        RunPass(_decoderOptimiser, users => DecoderLoss(DenseRows.ToTensor(Data, users)), cancellation);
     }
 
     /// <inheritdoc/>
     public override Tensor Scores(ReadOnlySpan<int> users)
     {
         _encoder.eval();
-        return _decoder.forward(_encoder.forward(DenseRows.Normalised(DenseRows.ToTensor(_data, users))).Mean);
+        return _decoder.forward(_encoder.forward(DenseRows.Normalised(DenseRows.ToTensor(Data, users))).Mean);
     }
 
     /// <inheritdoc/>
@@ -94,18 +93,6 @@ internal sealed class AutoencoderNetwork : Network
         _decoder.Dispose();
         _zero.Dispose();
         _wide.Dispose();
-    }
-
-    private void ForEachBatch(Adam steps, Func<Tensor, Tensor> loss, CancellationToken cancellation)
-    {
-        foreach (var users in Batches(_data, _options.BatchSize, _random))
-        {
-            cancellation.ThrowIfCancellationRequested();
-            using var scope = NewDisposeScope();
-            steps.ZeroGradients();
-            loss(DenseRows.ToTensor(_data, users)).backward();
-            steps.Step();
-        }
     }
 
     private Tensor EncoderLoss(Tensor rows)
@@ -140,11 +127,6 @@ internal sealed class AutoencoderNetwork : Network
     private Tensor LogPrior(Tensor latent, Tensor input)
     {
         var standard = LogNormal(latent, _zero, _zero);
-        if (_options.OldPosteriorShare == 0)
-        {
-            return standard;
-        }
-
         Tensor mean, logVariance;
         using (no_grad())
         {

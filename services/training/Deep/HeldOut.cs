@@ -1,3 +1,4 @@
+using Ecom.Algorithms.Evaluation;
 using Ecom.Algorithms.Recommendation;
 using static TorchSharp.torch;
 
@@ -76,26 +77,13 @@ internal sealed class HeldOut
             var users = Users.AsSpan(from, Math.Min(Batch, Users.Length - from));
             var seen = DenseRows.ToTensor(Training, users, binary: true);
             var (_, best) = (network.Scores(users) - (seen * _maskPenalty)).topk(places, 1);
-            var lists = best.data<long>().ToArray();
+            var lists = Array.ConvertAll(best.data<long>().ToArray(), item => (int)item);
             for (var row = 0; row < users.Length; row++)
             {
-                sum += Ndcg(lists.AsSpan(row * places, places), Targets[users[row]]);
+                sum += RankingMetrics.Ndcg(lists.AsSpan(row * places, places), Targets[users[row]].ToHashSet(), places);
             }
         }
 
         return sum / Math.Max(1, Users.Length);
-    }
-
-    private static double Ndcg(ReadOnlySpan<long> list, int[] wanted)
-    {
-        var (gain, ideal) = (0.0, 0.0);
-        for (var place = 0; place < list.Length; place++)
-        {
-            var discount = 1 / Math.Log2(place + 2);
-            gain += wanted.Contains((int)list[place]) ? discount : 0;
-            ideal += place < wanted.Length ? discount : 0;
-        }
-
-        return gain / ideal;
     }
 }

@@ -4,8 +4,14 @@ using static TorchSharp.torch;
 namespace Ecom.Training.Deep;
 
 /// <summary>A network that is trained on one interaction matrix.</summary>
-internal abstract class Network : IDisposable
+internal abstract class Network(Interactions data, NetworkOptions options) : IDisposable
 {
+    /// <summary>Users × items.</summary>
+    protected Interactions Data => data;
+
+    /// <summary>The source of all random choices outside libtorch.</summary>
+    protected Random Random { get; } = new(options.Seed);
+
     /// <summary>Trains for one epoch, which is one or more passes over all histories.</summary>
     public abstract void RunEpoch(CancellationToken cancellation);
 
@@ -26,13 +32,19 @@ internal abstract class Network : IDisposable
     /// <inheritdoc/>
     public abstract void Dispose();
 
-    /// <summary>Returns shuffled batches of the users that have a history.</summary>
-    protected static IEnumerable<int[]> Batches(Interactions interactions, int size, Random random)
+    /// <summary>Takes one step for each shuffled batch of the users that have a history.</summary>
+    protected void RunPass(Adam optimiser, Func<int[], Tensor> loss, CancellationToken cancellation)
     {
-        var users = Enumerable.Range(0, interactions.UserCount)
-            .Where(user => interactions.GetItems(user).Length > 0).ToArray();
-        random.Shuffle(users);
-        return users.Chunk(size);
+        var users = Enumerable.Range(0, data.UserCount).Where(user => data.GetItems(user).Length > 0).ToArray();
+        Random.Shuffle(users);
+        foreach (var batch in users.Chunk(options.BatchSize))
+        {
+            cancellation.ThrowIfCancellationRequested();
+            using var scope = NewDisposeScope();
+            optimiser.ZeroGradients();
+            loss(batch).backward();
+            optimiser.Step();
+        }
     }
 }
 
@@ -48,14 +60,14 @@ internal static class TrainingSchedule
     /// <param name="options">The network and its settings.</param>
     /// <param name="interactions">Users × items.</param>
     /// <param name="itemIds">Id of each item.</param>
-    /// <param name="progress">Called with the completed fraction and the stage.</param>
+    /// <param name="progress">Called with the stage.</param>
     /// <param name="cancellation">Cancels training between steps.</param>
     /// <exception cref="TorchUnavailableException">libtorch cannot be loaded.</exception>
     public static IRecommender Fit(
         this NetworkOptions options,
         Interactions interactions,
         IReadOnlyList<string> itemIds,
-        Action<double, string>? progress = null,
+        Action<string>? progress = null,
         CancellationToken cancellation = default)
     {
         options.Validate();
@@ -64,13 +76,11 @@ internal static class TrainingSchedule
         {
             var validates = options.ValidationShare > 0 && interactions.ItemCount > 1;
             var epochs = validates ? BestEpoch(options, interactions, progress, cancellation) : options.Epochs;
-            var begin = validates ? 0.5 : 0;
             random.manual_seed(options.Seed);
             using var network = options.CreateNetwork(interactions);
             for (var epoch = 1; epoch <= epochs; epoch++)
             {
-                progress?.Invoke(
-                    begin + ((1 - begin) * (epoch - 1) / epochs), $"epoch {epoch} of {epochs} on everything");
+                progress?.Invoke($"epoch {epoch} of {epochs} on everything");
                 network.RunEpoch(cancellation);
             }
 
@@ -81,7 +91,7 @@ internal static class TrainingSchedule
     private static int BestEpoch(
         NetworkOptions options,
         Interactions interactions,
-        Action<double, string>? progress,
+        Action<string>? progress,
         CancellationToken cancellation)
     {
         var held = HeldOut.Split(interactions, options.ValidationShare, options.Seed);
@@ -102,10 +112,8 @@ internal static class TrainingSchedule
                 (best, bestEpoch) = (ndcg, epoch);
             }
 
-            progress?.Invoke(
-                0.5 * epoch / options.Epochs,
-                FormattableString.Invariant(
-                    $"epoch {epoch}: validation ndcg@{HeldOut.Cutoff} {ndcg:F4}, best {best:F4} at {bestEpoch}"));
+            progress?.Invoke(FormattableString.Invariant(
+                $"epoch {epoch}: validation ndcg@{HeldOut.Cutoff} {ndcg:F4}, best {best:F4} at {bestEpoch}"));
         }
 
         return bestEpoch;

@@ -37,14 +37,14 @@ internal abstract record NetworkOptions
         ArgumentOutOfRangeException.ThrowIfLessThan(BatchSize, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(Epochs, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(Patience, 1);
-        CheckShare(ValidationShare, below: 1);
+        CheckShare(ValidationShare);
     }
 
-    protected static void CheckShare(double share, double below)
+    protected static void CheckShare(double share)
     {
-        if (!(share >= 0 && share < below))
+        if (!(share >= 0 && share < 1))
         {
-            throw new ArgumentOutOfRangeException(nameof(share), share, $"Not in [0, {below}).");
+            throw new ArgumentOutOfRangeException(nameof(share), share, "Not in [0, 1).");
         }
     }
 }

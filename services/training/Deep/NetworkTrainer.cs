@@ -66,6 +66,6 @@ internal sealed class NetworkTrainer(string? directory = null, Action<string>? o
             Seed = seed,
             TorchDirectory = directory,
         };
-        return options.Fit(data.Matrix, data.ItemIds, (_, stage) => onStage?.Invoke(stage), cancellation);
+        return options.Fit(data.Matrix, data.ItemIds, onStage, cancellation);
     }
 }

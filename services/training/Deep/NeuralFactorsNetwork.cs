@@ -9,7 +9,6 @@ internal sealed class NeuralFactorsNetwork : Network
 {
     private const float StartDeviation = 0.05f;
 
-    private readonly Interactions _data;
     private readonly NeuralCollaborativeFilteringOptions _options;
     private readonly Parameter _history;
     private readonly Parameter _items;
@@ -17,13 +16,11 @@ internal sealed class NeuralFactorsNetwork : Network
     private readonly Linear _second;
     private readonly Linear _output;
     private readonly Adam _optimiser;
-    private readonly Random _random;
 
     public NeuralFactorsNetwork(Interactions data, NeuralCollaborativeFilteringOptions options)
+        : base(data, options)
     {
-        _data = data;
         _options = options;
-        _random = new Random(options.Seed);
         _history = new Parameter(InitialEmbeddings(data.ItemCount));
         _items = new Parameter(InitialEmbeddings(data.ItemCount));
         _first = nn.Linear(2 * options.Factors, 2 * options.Factors);
@@ -36,27 +33,17 @@ internal sealed class NeuralFactorsNetwork : Network
     }
 
     /// <inheritdoc/>
-    public override void RunEpoch(CancellationToken cancellation)
-    {
-        foreach (var users in Batches(_data, _options.BatchSize, _random))
-        {
-            cancellation.ThrowIfCancellationRequested();
-            using var scope = NewDisposeScope();
-            _optimiser.ZeroGradients();
-            Loss(users).backward();
-            _optimiser.Step();
-        }
-    }
+    public override void RunEpoch(CancellationToken cancellation) => RunPass(_optimiser, Loss, cancellation);
 
     /// <inheritdoc/>
     public override Tensor Scores(ReadOnlySpan<int> users)
     {
-        var all = DenseRows.Normalised(DenseRows.ToTensor(_data, users)).mm(_history);
+        var all = DenseRows.Normalised(DenseRows.ToTensor(Data, users)).mm(_history);
         var rows = new Tensor[users.Length];
         for (var row = 0; row < rows.Length; row++)
         {
             using var scope = NewDisposeScope();
-            rows[row] = LogOdds(all[row].unsqueeze(0).expand(_data.ItemCount, -1), _items).MoveToOuterDisposeScope();
+            rows[row] = LogOdds(all[row].unsqueeze(0).expand(Data.ItemCount, -1), _items).MoveToOuterDisposeScope();
         }
 
         return stack(rows);
@@ -91,7 +78,7 @@ internal sealed class NeuralFactorsNetwork : Network
         var values = new float[count * 2 * _options.Factors];
         for (var at = 0; at < values.Length; at++)
         {
-            values[at] = ((_random.NextSingle() * 2) - 1) * StartDeviation;
+            values[at] = ((Random.NextSingle() * 2) - 1) * StartDeviation;
         }
 
         return tensor(values, count, 2 * _options.Factors);
@@ -99,8 +86,8 @@ internal sealed class NeuralFactorsNetwork : Network
 
     private Tensor Loss(int[] users)
     {
-        var pairs = new TrainingPairs(_data, users, _options.Negatives, _random);
-        var histories = DenseRows.ToTensor(_data, users).mm(_history);
+        var pairs = new TrainingPairs(Data, users, _options.Negatives, Random);
+        var histories = DenseRows.ToTensor(Data, users).mm(_history);
         var items = tensor(pairs.Items);
         // The target item is excluded from the history.
         var own = _history.index_select(0, items) * tensor(pairs.OwnWeights).unsqueeze(1);

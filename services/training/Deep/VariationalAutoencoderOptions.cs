@@ -35,15 +35,6 @@ internal sealed record VariationalAutoencoderOptions : NetworkOptions
     /// </summary>
     public double Gamma { get; init; } = 0.005;
 
-    /// <summary>
-    /// The weight of the previous epoch's posterior in the prior, in [0, 0.9), which keeps the encoder from forgetting.
-    /// 0 gives the standard normal prior of Mult-VAE. Default 0.75.
-    /// </summary>
-    public double OldPosteriorShare { get; init; } = 0.75;
-
-    /// <summary>Passes of the encoder over the data in an epoch, at least 1. Default 3.</summary>
-    public int EncoderPasses { get; init; } = 3;
-
     public override Network CreateNetwork(Interactions data) => new AutoencoderNetwork(data, this);
 
     public override void Validate()
@@ -53,8 +44,6 @@ internal sealed record VariationalAutoencoderOptions : NetworkOptions
         ArgumentOutOfRangeException.ThrowIfLessThan(HiddenLayers, 1);
         ArgumentOutOfRangeException.ThrowIfLessThan(Latent, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(Gamma);
-        ArgumentOutOfRangeException.ThrowIfLessThan(EncoderPasses, 1);
-        CheckShare(Dropout, below: 1);
-        CheckShare(OldPosteriorShare, below: 0.9);
+        CheckShare(Dropout);
     }
 }

@@ -51,15 +51,7 @@ internal sealed partial class FirstModelJob(
         (_checkedAt, _checkedRows) = (now, counts.Rows);
         if (isEnough && isDue && !isImporting)
         {
-            var run = new NewRun
-            {
-                RunId = Guid.NewGuid(),
-                Trainer = _trainer.Name,
-                Model = _trainer.Model,
-                Reason = Reason,
-                RequestedBy = Reason,
-                Options = _defaults.ToJson(),
-            };
+            var run = NewRun.From(_trainer, Reason, Reason) with { TraceParent = null };
             await runs.QueueAsync(run, cancellation);
         }
     }

@@ -66,16 +66,7 @@ internal sealed class QualityStore(
             && champion.Version == (drift.Version ?? champion.Version))
         {
             // The fraud service also requests a run, and gives it this id.
-            var run = new NewRun
-            {
-                RunId = entry.MessageId,
-                Trainer = champion.Trainer,
-                Model = champion.Model,
-                Reason = "drift",
-                RequestedBy = "monitor",
-                Options = champion.Options,
-                TraceParent = Activity.Current?.Id,
-            };
+            var run = NewRun.From(champion, "drift", "monitor") with { RunId = entry.MessageId };
             await retraining.QueueAfterPauseAsync(connection, run, cancellation);
         }
 

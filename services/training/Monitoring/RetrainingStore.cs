@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Ecom.Training.Models;
@@ -140,16 +139,7 @@ internal sealed class RetrainingStore(
             return false;
         }
 
-        var run = new NewRun
-        {
-            RunId = Guid.NewGuid(),
-            Trainer = champion.Trainer,
-            Model = model,
-            Reason = reason,
-            RequestedBy = requestedBy,
-            Options = champion.Options,
-            TraceParent = Activity.Current?.Id,
-        };
+        var run = NewRun.From(champion, reason, requestedBy);
         var isQueued = await runs.QueueAsync(connection, run, cancellation);
         if (await FallbackQuery.FindReplacedAsync(connection, champion, cancellation) is { } replaced)
         {

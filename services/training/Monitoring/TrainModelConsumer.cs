@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ecom.Contracts.Models;
 using Ecom.Messaging;
 using Ecom.Training.Runs;
@@ -17,16 +16,7 @@ internal sealed class TrainModelConsumer(RunStore runs, RetrainingStore retraini
         var trainer = TrainerCatalogue.Find(message.Trainer)
             ?? throw new UnusableMessageException(
                 $"There is no trainer '{message.Trainer}'. Known: {TrainerCatalogue.Names}.");
-        var run = new NewRun
-        {
-            RunId = message.RunId,
-            Trainer = trainer.Name,
-            Model = trainer.Model,
-            Reason = message.Reason,
-            RequestedBy = nameof(TrainModel),
-            Options = trainer.ReadOptions(null).ToJson(),
-            TraceParent = Activity.Current?.Id,
-        };
+        var run = NewRun.From(trainer, message.Reason, nameof(TrainModel)) with { RunId = message.RunId };
         await (message.Retrain
             ? retraining.QueueAfterPauseAsync(InboxEntry.From(context), run, context.CancellationToken)
             : runs.QueueOnceAsync(InboxEntry.From(context), run, context.CancellationToken));

@@ -61,7 +61,6 @@ internal static class Challenge
             && result.Baselines.Values.All(other => value >= other[metric]);
         return !isBest || run.Reason is "import" or "demo" || champion?.Trainer == Logistic ? null : new NewRun
         {
-            RunId = Guid.NewGuid(),
             Trainer = Logistic,
             Model = run.Model,
             Reason = "baseline",

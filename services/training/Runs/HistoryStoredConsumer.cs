@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ecom.Contracts.Models;
 using Ecom.Messaging;
 using Ecom.Training.Trainers;
@@ -25,16 +24,6 @@ internal sealed class HistoryStoredConsumer(RunStore runs) : IConsumer<HistorySt
         InboxEntry.From(context),
         from one in _trainers
         where one.Kinds.Intersect(context.Message.Kinds).Any()
-        let trainer = TrainerCatalogue.Find(one.Trainer)!
-        select new NewRun
-        {
-            RunId = Guid.NewGuid(),
-            Trainer = trainer.Name,
-            Model = trainer.Model,
-            Reason = "import",
-            RequestedBy = "import",
-            Options = trainer.ReadOptions(null).ToJson(),
-            TraceParent = Activity.Current?.Id,
-        },
+        select NewRun.From(TrainerCatalogue.Find(one.Trainer)!, "import", "import"),
         context.CancellationToken);
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Security.Claims;
 using Ecom.Hosting.Http;
@@ -80,7 +79,6 @@ internal static class RunEndpoints
             RequestedBy = user.Identity?.Name ?? "unknown",
             Options = options,
             IgnoreDataChecks = request.IgnoreDataChecks,
-            TraceParent = Activity.Current?.Id,
         };
         var isNew = await runs.QueueAsync(run, cancellation);
         RunResponse response = (await runs.FindAsync(run.RunId, cancellation))!;

@@ -1,11 +1,14 @@
+using System.Diagnostics;
 using System.Text.Json.Serialization;
+using Ecom.Training.Models;
+using Ecom.Training.Trainers;
 
 namespace Ecom.Training.Runs;
 
 /// <summary>A run that is to be queued.</summary>
 internal sealed record NewRun
 {
-    public required Guid RunId { get; init; }
+    public Guid RunId { get; init; } = Guid.NewGuid();
 
     public required string Trainer { get; init; }
 
@@ -24,10 +27,30 @@ internal sealed record NewRun
     public bool IgnoreDataChecks { get; init; }
 
     /// <summary>Trace that the run belongs to.</summary>
-    public string? TraceParent { get; init; }
+    public string? TraceParent { get; init; } = Activity.Current?.Id;
 
     /// <summary>The earliest start, or null for immediately. Later runs can overtake it until then.</summary>
     public DateTimeOffset? NotBefore { get; init; }
+
+    /// <summary>A run of a trainer with its default options.</summary>
+    public static NewRun From(Trainer trainer, string reason, string requestedBy) => new()
+    {
+        Trainer = trainer.Name,
+        Model = trainer.Model,
+        Reason = reason,
+        RequestedBy = requestedBy,
+        Options = trainer.ReadOptions(null).ToJson(),
+    };
+
+    /// <summary>A run that trains a version's recipe again.</summary>
+    public static NewRun From(VersionRow version, string reason, string requestedBy) => new()
+    {
+        Trainer = version.Trainer,
+        Model = version.Model,
+        Reason = reason,
+        RequestedBy = requestedBy,
+        Options = version.Options,
+    };
 }
 
 /// <summary>The progress of a run.</summary>

@@ -337,16 +337,15 @@ internal sealed class RunStore(NpgsqlDataSource database, AutomaticAuditWriter a
             where run_id = @runId and state in ('queued', 'running')
             """;
 
-        await using (var connection = await database.OpenConnectionAsync(cancellation))
+        await using (var connection = await database.OpenTransactionAsync(cancellation))
         {
-            await using var transaction = await connection.BeginTransactionAsync(cancellation);
             if (await connection.ExecuteAsync(Sql, new { runId, Now = clock.GetUtcNow() }, cancellation) == 1)
             {
                 await connection.AuditAsync(
                     $"run:{runId}", new { Cancelled = false }, new { Cancelled = true }, cancellation);
             }
 
-            await transaction.CommitAsync(cancellation);
+            await connection.CommitAsync(cancellation);
         }
 
         return await FindAsync(runId, cancellation);

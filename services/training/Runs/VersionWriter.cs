@@ -58,12 +58,7 @@ internal sealed class VersionWriter(
             };
         }
 
-        var version = ToVersion(finished, number, champion, gate) with
-        {
-            ArtefactFile = ArtefactFolder.GetName(run.Model, number),
-            ArtefactBytes = bytes,
-            ArtefactSha256 = sha256,
-        };
+        var version = ToVersion(finished, number, champion, gate, sha256, bytes);
         await InsertAsync(connection, version, cancellation);
         await using (var file = File.OpenRead(finished.Task.ArtefactFile))
         {
@@ -88,7 +83,8 @@ internal sealed class VersionWriter(
         return version;
     }
 
-    private VersionRow ToVersion(FinishedTraining finished, int number, VersionRow? champion, GateResult gate)
+    private VersionRow ToVersion(
+        FinishedTraining finished, int number, VersionRow? champion, GateResult gate, string sha256, long bytes)
     {
         var (run, result) = (finished.Run, finished.Result);
         return new VersionRow
@@ -110,9 +106,9 @@ internal sealed class VersionWriter(
             PassedGate = gate.Passed,
             Verdict = gate.Reason,
             DataSet = ToJson(result.DataSet),
-            ArtefactFile = string.Empty,
-            ArtefactBytes = 0,
-            ArtefactSha256 = string.Empty,
+            ArtefactFile = ArtefactFolder.GetName(run.Model, number),
+            ArtefactBytes = bytes,
+            ArtefactSha256 = sha256,
             TrainedAt = clock.GetUtcNow(),
             Aliases = [],
         };

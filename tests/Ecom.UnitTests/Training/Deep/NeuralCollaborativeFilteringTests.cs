@@ -63,7 +63,7 @@ public sealed class NeuralCollaborativeFilteringTests
     {
         using var cancellation = new CancellationTokenSource();
         Assert.Throws<OperationCanceledException>(() => _small.Fit(
-            SampleShops.TwoTastes(1), SampleShops.Ids(20), (_, _) => cancellation.Cancel(), cancellation.Token));
+            SampleShops.TwoTastes(1), SampleShops.Ids(20), _ => cancellation.Cancel(), cancellation.Token));
     }
 
     private static NeuralFactors Fit(NeuralCollaborativeFilteringOptions options) =>

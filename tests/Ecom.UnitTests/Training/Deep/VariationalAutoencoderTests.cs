@@ -75,7 +75,7 @@ public sealed class VariationalAutoencoderTests
     {
         var stages = new List<string>();
         var options = _small with { Epochs = 500, Patience = 2 };
-        options.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20), (_, stage) => stages.Add(stage));
+        options.Fit(SampleShops.TwoTastes(1), SampleShops.Ids(20), stages.Add);
 
         Assert.Contains(stages, stage => stage.Contains("validation ndcg@20", StringComparison.Ordinal));
         Assert.InRange(stages.Count, 3, 200);
@@ -86,7 +86,7 @@ public sealed class VariationalAutoencoderTests
     {
         using var cancellation = new CancellationTokenSource();
         Assert.Throws<OperationCanceledException>(() => _small.Fit(
-            SampleShops.TwoTastes(1), SampleShops.Ids(20), (_, _) => cancellation.Cancel(), cancellation.Token));
+            SampleShops.TwoTastes(1), SampleShops.Ids(20), _ => cancellation.Cancel(), cancellation.Token));
     }
 
     [Fact]
