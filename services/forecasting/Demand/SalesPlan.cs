@@ -133,6 +133,6 @@ internal sealed class SalesPlan
             && (supply.UnitCost ?? _product.Prices.Cost) is > 0 and var cost && sold > 0
             ? (int)Math.Min(
                 OrderTerms.MaxDays,
-                Math.Round(EconomicOrder.Solve(order, cost * holdingRate / 365, sold).Quantity / sold))
+                Math.Round(EconomicOrder.Solve(order, cost * holdingRate / 365, sold) / sold))
             : null;
 }

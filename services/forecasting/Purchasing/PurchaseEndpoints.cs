@@ -186,14 +186,11 @@ internal static class PurchaseEndpoints
         PurchaseStore store,
         PurchaseReader reader,
         SupplierStore suppliers,
-        Shop shop,
-        ClaimsPrincipal user,
-        TimeProvider clock,
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(request, PurchaseFile.Required, PurchaseFile.Optional, cancellation);
-        await new PurchaseFile(file, store, reader, suppliers, shop, clock.GetUtcNow())
-            .SaveAsync(GetName(user), cancellation);
+        await new PurchaseFile(file, store, reader, suppliers, request.Shop, request.Clock.GetUtcNow())
+            .SaveAsync(request.GetSender(), cancellation);
         return TypedResults.Ok(file.ToResponse());
     }
 

@@ -8,10 +8,15 @@ namespace Ecom.Forecasting.Sheets;
 internal sealed record SheetRequest(
     HttpRequest Http,
     Shop Shop,
+    TimeProvider Clock,
     [FromQuery(Name = "separator")] string? Separator = null,
     [FromQuery(Name = "dates")] string? Dates = null,
     [FromQuery(Name = "decimal")] string? DecimalSign = null,
-    [FromQuery(Name = "ids")] string? Ids = null);
+    [FromQuery(Name = "ids")] string? Ids = null)
+{
+    /// <summary>Returns the name of whoever sent the sheet.</summary>
+    public string GetSender() => ApiErrors.GetCallerName(Http.HttpContext.User);
+}
 
 /// <summary>Declares an endpoint that reads a spreadsheet.</summary>
 internal static class SheetEndpoint

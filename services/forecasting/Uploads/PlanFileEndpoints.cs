@@ -1,4 +1,3 @@
-using System.Security.Claims;
 using Ecom.Forecasting.Bundles;
 using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
@@ -10,7 +9,6 @@ using Ecom.Forecasting.Sheets;
 using Ecom.Forecasting.Suppliers;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
-using Ecom.Shops;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -91,13 +89,11 @@ internal static class PlanFileEndpoints
         PromotionStore promotions,
         BundleStore bundles,
         RunStore runs,
-        ClaimsPrincipal user,
-        TimeProvider clock,
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(request, PromotionFile.Required, PromotionFile.Optional, cancellation);
         await new PromotionFile(file, promotions, bundles).SaveAsync(
-            user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation);
+            request.GetSender(), request.Clock.GetUtcNow(), cancellation);
         return await RespondAsync(file, runs, cancellation);
     }
 
@@ -107,15 +103,12 @@ internal static class PlanFileEndpoints
         BundleStore bundles,
         SalesStore sales,
         RunStore runs,
-        Shop shop,
-        ClaimsPrincipal user,
-        TimeProvider clock,
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(
             request, ["productId", "factor", "firstDay", "lastDay", "reason"], [], cancellation);
-        await new CorrectionFile(file, corrections, sales, bundles, shop, clock).SaveAsync(
-            user.Identity?.Name ?? "unknown", cancellation);
+        await new CorrectionFile(file, corrections, sales, bundles, request.Shop, request.Clock).SaveAsync(
+            request.GetSender(), cancellation);
         return await RespondAsync(file, runs, cancellation);
     }
 
@@ -123,13 +116,11 @@ internal static class PlanFileEndpoints
         [AsParameters] SheetRequest request,
         EventStore events,
         RunStore runs,
-        ClaimsPrincipal user,
-        TimeProvider clock,
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(
             request, ["kind", "firstDay"], ["id", "name", "lastDay", "category"], cancellation);
-        await new EventFile(file, events).SaveAsync(user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation);
+        await new EventFile(file, events).SaveAsync(request.GetSender(), request.Clock.GetUtcNow(), cancellation);
         return await RespondAsync(file, runs, cancellation);
     }
 
@@ -137,13 +128,10 @@ internal static class PlanFileEndpoints
         [AsParameters] SheetRequest request,
         PriceStore prices,
         RunStore runs,
-        Shop shop,
-        ClaimsPrincipal user,
-        TimeProvider clock,
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(request, ["productId", "firstDay", "price"], [], cancellation);
-        await new PriceFile(file, prices, shop, clock).SaveAsync(user.Identity?.Name ?? "unknown", cancellation);
+        await new PriceFile(file, prices, request.Shop, request.Clock).SaveAsync(request.GetSender(), cancellation);
         return await RespondAsync(file, runs, cancellation);
     }
 
@@ -153,15 +141,12 @@ internal static class PlanFileEndpoints
         SalesStore sales,
         SupplierStore suppliers,
         RunStore runs,
-        Shop shop,
-        ClaimsPrincipal user,
-        TimeProvider clock,
         CancellationToken cancellation)
     {
-        var now = clock.GetUtcNow();
+        var now = request.Clock.GetUtcNow();
         var file = await PlanFile.ReadAsync(request, SupplyFile.Required, SupplyFile.Optional, cancellation);
-        await new SupplyFile(file, supplies, suppliers, sales, shop).SaveAsync(
-            user.Identity?.Name ?? "unknown", now, cancellation);
+        await new SupplyFile(file, supplies, suppliers, sales, request.Shop).SaveAsync(
+            request.GetSender(), now, cancellation);
         return await RespondAsync(file, runs, cancellation);
     }
 
@@ -169,13 +154,11 @@ internal static class PlanFileEndpoints
         [AsParameters] SheetRequest request,
         RestockingStore restocking,
         ReorderStore reorders,
-        ClaimsPrincipal user,
-        TimeProvider clock,
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(request, ["productId", "restocked"], [], cancellation);
-        await new RestockingFile(file, restocking).SaveAsync(user.Identity?.Name ?? "unknown", cancellation);
-        await reorders.ReviseAsync(clock.GetUtcNow(), cancellation);
+        await new RestockingFile(file, restocking).SaveAsync(request.GetSender(), cancellation);
+        await reorders.ReviseAsync(request.Clock.GetUtcNow(), cancellation);
         return TypedResults.Ok(file.ToResponse());
     }
 
@@ -183,14 +166,11 @@ internal static class PlanFileEndpoints
         [AsParameters] SheetRequest request,
         SupplierStore suppliers,
         RunStore runs,
-        Shop shop,
-        ClaimsPrincipal user,
-        TimeProvider clock,
         CancellationToken cancellation)
     {
         var file = await PlanFile.ReadAsync(request, SupplierFile.Required, SupplierFile.Optional, cancellation);
-        await new SupplierFile(file, suppliers, shop).SaveAsync(
-            user.Identity?.Name ?? "unknown", clock.GetUtcNow(), cancellation);
+        await new SupplierFile(file, suppliers, request.Shop).SaveAsync(
+            request.GetSender(), request.Clock.GetUtcNow(), cancellation);
         return await RespondAsync(file, runs, cancellation);
     }
 

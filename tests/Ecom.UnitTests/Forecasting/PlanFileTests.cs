@@ -183,7 +183,7 @@ public sealed class PlanFileTests
         var http = new DefaultHttpContext { Request = { Body = new MemoryStream(bytes), ContentType = type } };
         var shop = new Shop(Options.Create(new ShopOptions()));
         return PlanFile.ReadAsync(
-            new(http.Request, shop, Get("separator"), Get("dates"), Get("decimal")),
+            new(http.Request, shop, TimeProvider.System, Get("separator"), Get("dates"), Get("decimal")),
             ["id", "share", "day"],
             ["count", "category"],
             CancellationToken.None);
