@@ -27,7 +27,6 @@ internal sealed class RunningExperiment
         IReadOnlyList<Product>? products = null)
     {
         Number = experiment.Number;
-        Name = experiment.Name;
         _share = experiment.Plan.Share;
         var weight = experiment.Plan.Arms.Sum(arm => arm.Weight);
         _arms =
@@ -54,8 +53,6 @@ internal sealed class RunningExperiment
     public bool SelectsProducts => Array.Exists(_arms, arm => arm.Rules?.SelectsProducts == true);
 
     public int Number { get; }
-
-    public string Name { get; }
 
     /// <summary>Returns the visitor's arm, which is deterministic, or null if the visitor does not take part.</summary>
     /// <param name="unit">The visitor's randomisation unit.</param>

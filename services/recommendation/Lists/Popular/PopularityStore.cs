@@ -129,14 +129,7 @@ internal sealed class PopularityStore(NpgsqlDataSource database)
 
     private async Task<IReadOnlyList<ListItem>> ReadAsync(string sql, object parameters, CancellationToken cancellation)
     {
-        var rows = await database.QueryAsync<Row>(sql, parameters, cancellation);
+        var rows = await database.QueryAsync<(string ProductId, float Score)>(sql, parameters, cancellation);
         return [.. rows.Select(row => new ListItem(row.ProductId, row.Score))];
-    }
-
-    private sealed record Row
-    {
-        public required string ProductId { get; init; }
-
-        public required float Score { get; init; }
     }
 }

@@ -115,7 +115,7 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
             order by segments.number, ranked.place
             """;
 
-        var rows = await database.QueryAsync<Row>(
+        var rows = await database.QueryAsync<(int Number, string Name, string ProductId, float Score)>(
             Sql, new { days, count, MinCustomers, MaxSegments = (int)byte.MaxValue }, cancellation);
         return
         [
@@ -124,16 +124,5 @@ internal sealed class SegmentStore(NpgsqlDataSource database, ErasedIds erased)
                 segment.Key.Name,
                 [.. segment.Select(row => new ListItem(row.ProductId, row.Score))])),
         ];
-    }
-
-    private sealed record Row
-    {
-        public required int Number { get; init; }
-
-        public required string Name { get; init; }
-
-        public required string ProductId { get; init; }
-
-        public required float Score { get; init; }
     }
 }
