@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ecom.Cli.Simulator.Situations;
 
 namespace Ecom.Cli.Simulator;
 
@@ -56,7 +55,7 @@ internal static class PaymentDetails
         json.WriteString("email", payer.Email);
         if (new RandomStream(0, "phone" + customer.Email).Chance(0.7))
         {
-            json.WriteString("phone", Shopper.Create(new RandomStream(0, customer.Email), "GB").Phone);
+            json.WriteString("phone", $"+447{new RandomStream(0, customer.Email).Int(100_000_000, 1_000_000_000)}");
         }
     }
 

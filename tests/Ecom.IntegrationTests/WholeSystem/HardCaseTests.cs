@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Ecom.Cli.Demo;
 using Ecom.Cli.Infrastructure;
 using Ecom.Cli.Services;
-using Ecom.Cli.Simulator.Situations;
+using Ecom.Lab.Simulations.Situations;
 using Ecom.Testing;
 using Xunit;
 

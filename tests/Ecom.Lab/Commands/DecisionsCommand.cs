@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.Json;
 using Ecom.Cli.Commands;
-using Ecom.Cli.Simulator.Situations;
 using Ecom.Lab.Evaluate.Fraud.Decisions;
+using Ecom.Lab.Simulations.Situations;
 using Spectre.Console;
 
 namespace Ecom.Lab.Commands;

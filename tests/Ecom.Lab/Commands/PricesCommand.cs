@@ -3,6 +3,7 @@ using Ecom.Algorithms.Numerics;
 using Ecom.Cli.Simulator;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
+using Ecom.Lab.Simulations;
 
 namespace Ecom.Lab.Commands;
 

@@ -2,10 +2,10 @@ using System.Security.Cryptography;
 using System.Text;
 using Ecom.Algorithms.Fraud;
 using Ecom.Cli.Simulator;
-using Ecom.Cli.Simulator.Situations;
 using Ecom.Fraud;
 using Ecom.Fraud.Replay;
 using Ecom.Lab.Evaluate.Fraud.Decisions;
+using Ecom.Lab.Simulations.Situations;
 using Ecom.Testing;
 
 namespace Ecom.UnitTests.Fraud;

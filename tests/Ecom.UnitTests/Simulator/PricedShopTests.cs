@@ -1,4 +1,5 @@
 using Ecom.Cli.Simulator;
+using Ecom.Lab.Simulations;
 
 namespace Ecom.UnitTests.Simulator;
 

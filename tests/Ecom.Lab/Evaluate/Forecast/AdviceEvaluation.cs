@@ -4,6 +4,7 @@ using Ecom.Forecasting.Advice;
 using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Prices;
 using Ecom.Forecasting.Prices.History;
+using Ecom.Lab.Simulations;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

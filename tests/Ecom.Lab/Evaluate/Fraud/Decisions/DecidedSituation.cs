@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Ecom.Cli.Simulator;
-using Ecom.Cli.Simulator.Situations;
 using Ecom.Contracts.Fraud;
+using Ecom.Lab.Simulations.Situations;
 using static System.FormattableString;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;

@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Ecom.Cli.Simulator.Situations;
 using Ecom.Contracts;
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.Contracts.Payments;
+using Ecom.Lab.Simulations.Situations;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 

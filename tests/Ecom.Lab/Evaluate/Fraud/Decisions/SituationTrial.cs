@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Ecom.Cli.Simulator.Situations;
+using Ecom.Lab.Simulations.Situations;
 
 namespace Ecom.Lab.Evaluate.Fraud.Decisions;
 

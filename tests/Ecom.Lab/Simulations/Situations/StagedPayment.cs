@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator.Situations;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>A payment of a situation.</summary>
 public sealed record StagedPayment

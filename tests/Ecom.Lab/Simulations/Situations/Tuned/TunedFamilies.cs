@@ -1,8 +1,9 @@
-using static Ecom.Cli.Simulator.Situations.AccountAge;
-using static Ecom.Cli.Simulator.Situations.Details;
-using static Ecom.Cli.Simulator.Situations.Family;
+using Ecom.Cli.Simulator;
+using static Ecom.Lab.Simulations.Situations.AccountAge;
+using static Ecom.Lab.Simulations.Situations.Details;
+using static Ecom.Lab.Simulations.Situations.Family;
 
-namespace Ecom.Cli.Simulator.Situations.Tuned;
+namespace Ecom.Lab.Simulations.Situations.Tuned;
 
 /// <summary>The half of the split families that may be used to choose rules and settings.</summary>
 internal static class TunedFamilies

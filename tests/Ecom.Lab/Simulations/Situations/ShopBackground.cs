@@ -1,6 +1,7 @@
-using static Ecom.Cli.Simulator.Situations.Details;
+using Ecom.Cli.Simulator;
+using static Ecom.Lab.Simulations.Situations.Details;
 
-namespace Ecom.Cli.Simulator.Situations;
+namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>The ordinary payments of an established shop, about fifty a day.</summary>
 public static class ShopBackground

@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations;
 
 /// <summary>Simulates the daily sales of a shop with known price elasticities.</summary>
 /// <remarks>

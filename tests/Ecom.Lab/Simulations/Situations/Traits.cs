@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator.Situations;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>The details of a payer, which can be shared, changed, foreign or missing.</summary>
 [Flags]

@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations;
 
 /// <summary>The options for a simulated shop with known price elasticities.</summary>
 public sealed record PricedShopOptions

@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator.Situations;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>A payer's account, device, card and addresses.</summary>
 internal sealed record Shopper

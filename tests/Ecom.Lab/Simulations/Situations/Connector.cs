@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator.Situations;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>What a connector reports of a payment. It always comes with the bank's response.</summary>
 /// <param name="Name">The system that it reads.</param>

@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator.Situations;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>Draws the traits of one situation of a family, and generates its payments.</summary>
 internal sealed class Scene

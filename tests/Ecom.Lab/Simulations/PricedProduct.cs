@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations;
 
 /// <summary>A product with its sales and its true price elasticity.</summary>
 /// <param name="Product">The product with its list price of the last day.</param>

@@ -1,7 +1,8 @@
-using static Ecom.Cli.Simulator.Situations.AccountAge;
-using static Ecom.Cli.Simulator.Situations.Details;
+using Ecom.Cli.Simulator;
+using static Ecom.Lab.Simulations.Situations.AccountAge;
+using static Ecom.Lab.Simulations.Situations.Details;
 
-namespace Ecom.Cli.Simulator.Situations;
+namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>A kind of genuine or fraudulent behaviour, described by the values that each trait can take.</summary>
 /// <remarks>

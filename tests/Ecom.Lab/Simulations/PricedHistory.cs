@@ -1,4 +1,6 @@
-namespace Ecom.Cli.Simulator;
+using Ecom.Cli.Simulator;
+
+namespace Ecom.Lab.Simulations;
 
 /// <summary>A shop's simulated sales, with the ground truth.</summary>
 /// <param name="FirstDay">First day of every series.</param>

@@ -1,8 +1,9 @@
-using static Ecom.Cli.Simulator.Situations.AccountAge;
-using static Ecom.Cli.Simulator.Situations.Details;
-using static Ecom.Cli.Simulator.Situations.Family;
+using Ecom.Cli.Simulator;
+using static Ecom.Lab.Simulations.Situations.AccountAge;
+using static Ecom.Lab.Simulations.Situations.Details;
+using static Ecom.Lab.Simulations.Situations.Family;
 
-namespace Ecom.Cli.Simulator.Situations.HeldOut;
+namespace Ecom.Lab.Simulations.Situations.HeldOut;
 
 /// <summary>The half that only measures. Don't read it, or its results, while you choose rules or settings.</summary>
 internal static class HeldOutFamilies

@@ -1,8 +1,9 @@
-using static Ecom.Cli.Simulator.Situations.AccountAge;
-using static Ecom.Cli.Simulator.Situations.Details;
-using static Ecom.Cli.Simulator.Situations.Family;
+using Ecom.Cli.Simulator;
+using static Ecom.Lab.Simulations.Situations.AccountAge;
+using static Ecom.Lab.Simulations.Situations.Details;
+using static Ecom.Lab.Simulations.Situations.Family;
 
-namespace Ecom.Cli.Simulator.Situations.Tuned;
+namespace Ecom.Lab.Simulations.Situations.Tuned;
 
 /// <summary>Customers who resemble attackers, and attacks that stay below obvious limits.</summary>
 internal static class HardCases

@@ -1,7 +1,8 @@
-using Ecom.Cli.Simulator.Situations.HeldOut;
-using Ecom.Cli.Simulator.Situations.Tuned;
+using Ecom.Cli.Simulator;
+using Ecom.Lab.Simulations.Situations.HeldOut;
+using Ecom.Lab.Simulations.Situations.Tuned;
 
-namespace Ecom.Cli.Simulator.Situations;
+namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>The families of situations.</summary>
 /// <remarks>
