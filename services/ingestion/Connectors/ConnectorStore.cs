@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using System.Security.Cryptography;
 using System.Text.Json;
 using Ecom.Ingestion.Connectors.Protocols;
 using Ecom.Ingestion.Connectors.Pulls;
+using Ecom.Ingestion.Customers;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Audit;
 using Ecom.Storage.Postgres;
@@ -144,17 +144,8 @@ internal sealed class ConnectorStore(NpgsqlDataSource database, IOptions<Privacy
     };
 
     // After a change of Privacy:HashKey, a connector asks for its secrets again.
-    private ConnectorSecrets Decrypt(byte[] secrets)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize<ConnectorSecrets>(_cipher.Decrypt(secrets))!;
-        }
-        catch (CryptographicException)
-        {
-            return new ConnectorSecrets();
-        }
-    }
+    private ConnectorSecrets Decrypt(byte[] secrets) =>
+        _cipher.TryDecrypt(secrets) is { } json ? JsonSerializer.Deserialize<ConnectorSecrets>(json)! : new();
 
     private sealed record Row(
         string ConnectorId, string Vendor, string Settings, byte[] Secrets, string Pull, long Revision,

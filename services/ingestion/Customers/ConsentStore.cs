@@ -252,15 +252,10 @@ internal sealed class ConsentStore(
             PartitionKey = customerId,
             TraceParent = cause?.TraceParent,
         };
-        var read = new ReadEvent
+        var read = ReadEvent.Create(message.EventId, cause?.Client ?? "ingestion", nameof(CustomerIdentified), at) with
         {
-            EventId = message.EventId,
-            MessageId = message.EventId.ToString(),
-            Client = cause?.Client ?? "ingestion",
-            Kind = nameof(CustomerIdentified),
             CustomerId = customerId,
             OccurredAt = message.IdentifiedAt,
-            ReceivedAt = at,
             Backfill = message.Backfill,
         };
         return new LogEntry(read, message, message.EventId, null);

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text;
 using Ecom.Api;
 using Ecom.Ingestion.Envelopes;
@@ -188,15 +187,6 @@ internal sealed class ContactStore(
             .Select(word => personal.Hash(PersonalKind.Name, word)),
     ];
 
-    private string? Decrypt(byte[] stored)
-    {
-        try
-        {
-            return Encoding.UTF8.GetString(_cipher.Decrypt(stored));
-        }
-        catch (CryptographicException)
-        {
-            return null;
-        }
-    }
+    private string? Decrypt(byte[] stored) =>
+        _cipher.TryDecrypt(stored) is { } text ? Encoding.UTF8.GetString(text) : null;
 }

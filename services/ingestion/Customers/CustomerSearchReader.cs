@@ -47,8 +47,7 @@ internal sealed class CustomerSearchReader(
                 .SelectMany(spelling => CustomerKey.From(personal, text, spelling, text))
                 .SelectMany(key => key.Hashes).Distinct(),
         ];
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await connection.QueryLogAsync<CustomerMatch>(
+        return await database.QueryLogAsync<CustomerMatch>(
             Sql, new { id = text, personal.Email(text)?.Hash, hashes, MaxMatches }, cancellation);
     }
 

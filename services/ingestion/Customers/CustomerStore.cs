@@ -68,11 +68,6 @@ internal static class CustomerStore
             returning anonymous_id, customer_id
             """;
 
-        if (links.Count == 0)
-        {
-            return new HashSet<(string, string)>();
-        }
-
         var added = await connection.QueryAsync<(string, string)>(
             Sql,
             new

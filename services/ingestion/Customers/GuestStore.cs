@@ -93,7 +93,9 @@ internal static class GuestStore
 
         var taken = (await connection.QueryAsync<string>(Sql, new { browsers }, cancellation)).ToHashSet();
         return Array.ConvertAll(accepted, read =>
-            IsGuestCheckout(read) && !taken.Contains(read.AnonymousId!) ? read with { Link = CreateLink(read) } : read);
+            IsGuestCheckout(read) && !taken.Contains(read.AnonymousId!)
+                ? read with { Link = read.CreateLink(new Source()) }
+                : read);
     }
 
     /// <summary>Returns the customers whose addresses were typed on a browser.</summary>
@@ -200,20 +202,6 @@ internal static class GuestStore
         {
             Current.Order.IsGuest: true, Previous.Order: null or { IsGuest: false },
         },
-    };
-
-    private static CustomerIdentified CreateLink(ReadEvent read) => new()
-    {
-        EventId = Guid.CreateVersion7(read.ReceivedAt),
-        CustomerId = read.CustomerId!,
-        AnonymousId = read.AnonymousId,
-        IsGuest = true,
-        Source = new Source(),
-        IdentifiedAt = read.OccurredAt,
-        ReceivedAt = read.ReceivedAt,
-        Backfill = read.Backfill,
-        PartitionKey = read.CustomerId!,
-        TraceParent = read.TraceParent,
     };
 
     private static TimeSpan GetMargin(TimeSpan? toOther) =>

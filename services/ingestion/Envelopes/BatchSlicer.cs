@@ -16,8 +16,7 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is not JSON, or not an object with an array <c>batch</c>.</exception>
     public static Batch Slice(ReadOnlyMemory<byte> body, string arrayName = "batch")
     {
-        var reader = CreateReader(body);
-        Read(ref reader);
+        var reader = StartReading(body);
         if (reader.TokenType != JsonTokenType.StartObject)
         {
             throw new JsonException("The body must be a JSON object.");
@@ -26,37 +25,30 @@ internal static class BatchSlicer
         List<ReadOnlyMemory<byte>>? events = null;
         DateTimeOffset? sentAt = null;
         ReadOnlyMemory<byte>? context = null;
-        Read(ref reader);
-        while (reader.TokenType == JsonTokenType.PropertyName)
+        while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
             if (HasName(ref reader, arrayName))
             {
+                reader.Read();
                 events = SliceArray(ref reader, body, $"\"{arrayName}\"");
             }
             else if (HasName(ref reader, "sentAt"))
             {
-                Read(ref reader);
+                reader.Read();
                 sentAt = ReadTime(ref reader);
             }
             else if (HasName(ref reader, "context"))
             {
-                Read(ref reader);
+                reader.Read();
                 context = SliceValue(ref reader, body);
             }
             else
             {
-                Read(ref reader);
                 reader.Skip();
             }
-
-            Read(ref reader);
         }
 
-        if (reader.Read())
-        {
-            throw new JsonException("Something follows the JSON object.");
-        }
-
+        RequireEnd(ref reader);
         return new Batch(events ?? throw new JsonException($"The array \"{arrayName}\" is missing."), sentAt, context);
     }
 
@@ -64,74 +56,77 @@ internal static class BatchSlicer
     /// <exception cref="JsonException">The body is not a JSON array.</exception>
     public static Batch SliceArray(ReadOnlyMemory<byte> body)
     {
-        var reader = CreateReader(body);
+        var reader = StartReading(body);
         var events = SliceArray(ref reader, body, "The body");
-        return reader.Read()
-            ? throw new JsonException("Something follows the JSON array.")
-            : new Batch(events, null, null);
+        RequireEnd(ref reader);
+        return new Batch(events, null, null);
     }
 
     /// <summary>Returns the top-level <c>writeKey</c> of a body, or null if there is none.</summary>
     /// <exception cref="JsonException">The body is not JSON.</exception>
     public static string? FindKey(ReadOnlyMemory<byte> body)
     {
-        var reader = CreateReader(body);
-        Read(ref reader);
+        var reader = StartReading(body);
         if (reader.TokenType != JsonTokenType.StartObject)
         {
             return null;
         }
 
         string? key = null;
-        Read(ref reader);
-        while (reader.TokenType == JsonTokenType.PropertyName)
+        while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
             var isKey = HasName(ref reader, "writeKey");
-            Read(ref reader);
+            reader.Read();
             if (isKey && reader.TokenType == JsonTokenType.String)
             {
                 key = Encoding.UTF8.GetString(reader.ValueSpan);
             }
 
             reader.Skip();
-            Read(ref reader);
         }
 
         return key;
     }
 
-    /// <summary>Checks that a body is one well-formed JSON value.</summary>
-    /// <exception cref="JsonException">The body is not well-formed.</exception>
-    public static void Check(ReadOnlyMemory<byte> body)
+    /// <summary>Returns why a body is not one well-formed JSON value, or null if it is one.</summary>
+    public static string? FindError(ReadOnlyMemory<byte> body)
     {
-        var reader = CreateReader(body);
-        Read(ref reader);
-        reader.Skip();
-        if (reader.Read())
+        try
         {
-            throw new JsonException("Something follows the JSON value.");
+            var reader = StartReading(body);
+            reader.Skip();
+            RequireEnd(ref reader);
+            return null;
+        }
+        catch (JsonException error)
+        {
+            return error.Message;
         }
     }
 
     // Depth is limited per event, not here. The reader needs one bit per level, so deeply nested input is only scanned.
-    private static Utf8JsonReader CreateReader(ReadOnlyMemory<byte> body) =>
-        new(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
+    private static Utf8JsonReader StartReading(ReadOnlyMemory<byte> body)
+    {
+        var reader = new Utf8JsonReader(body.Span, new JsonReaderOptions { MaxDepth = int.MaxValue });
+        reader.Read();
+        return reader;
+    }
+
+    // The reader itself throws if a body ends too early, or if anything follows its value.
+    private static void RequireEnd(ref Utf8JsonReader reader) => reader.Read();
 
     private static List<ReadOnlyMemory<byte>> SliceArray(
         ref Utf8JsonReader reader, ReadOnlyMemory<byte> body, string what)
     {
-        Read(ref reader);
         if (reader.TokenType != JsonTokenType.StartArray)
         {
             throw new JsonException($"{what} must be an array.");
         }
 
         var events = new List<ReadOnlyMemory<byte>>();
-        Read(ref reader);
-        while (reader.TokenType != JsonTokenType.EndArray)
+        while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
         {
             events.Add(SliceValue(ref reader, body));
-            Read(ref reader);
         }
 
         return events;
@@ -166,14 +161,6 @@ internal static class BatchSlicer
         {
             // The field's name has a lone surrogate.
             return false;
-        }
-    }
-
-    private static void Read(ref Utf8JsonReader reader)
-    {
-        if (!reader.Read())
-        {
-            throw new JsonException("The body ends before the JSON does.");
         }
     }
 }

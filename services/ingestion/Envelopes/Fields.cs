@@ -38,10 +38,10 @@ internal sealed class Fields(
     public bool IsUnsigned => unsigned;
 
     /// <summary>Returns whether the field is absent, null or an empty string.</summary>
-    public bool IsMissing(string name) => Find(name).ValueKind == JsonValueKind.Undefined;
+    public bool IsMissing(string name) => Value(name).ValueKind == JsonValueKind.Undefined;
 
     /// <summary>Returns whether the field is an object.</summary>
-    public bool IsObject(string name) => Find(name).ValueKind == JsonValueKind.Object;
+    public bool IsObject(string name) => Value(name).ValueKind == JsonValueKind.Object;
 
     /// <summary>
     /// Returns the names of the fields that have a value. A name that is not valid text is reported as ignored.
@@ -69,12 +69,12 @@ internal sealed class Fields(
     }
 
     /// <summary>Returns whether the field is a JSON Boolean.</summary>
-    public bool IsFlag(string name) => Find(name).ValueKind is JsonValueKind.True or JsonValueKind.False;
+    public bool IsFlag(string name) => Value(name).ValueKind is JsonValueKind.True or JsonValueKind.False;
 
     /// <summary>Returns a nested object, or an empty one if it is absent.</summary>
     public Fields Object(string name)
     {
-        var value = Find(name);
+        var value = Value(name);
         if (value.ValueKind is not (JsonValueKind.Object or JsonValueKind.Undefined))
         {
             Fail(Reasons.NotAnObject, name);
@@ -87,7 +87,7 @@ internal sealed class Fields(
     /// <summary>Returns a nested array, or null if it is absent.</summary>
     public JsonElement? Array(string name)
     {
-        var value = Find(name);
+        var value = Value(name);
         if (value.ValueKind is not (JsonValueKind.Array or JsonValueKind.Undefined))
         {
             Fail(Reasons.NotAnArray, name);
@@ -102,27 +102,17 @@ internal sealed class Fields(
     /// </summary>
     public string? Text(string name)
     {
-        var value = Find(name);
+        var value = Value(name);
         switch (value.ValueKind)
         {
-            case JsonValueKind.String:
-                try
-                {
-                    return CleanText.Clean(value.GetString());
-                }
-                catch (InvalidOperationException)
-                {
-                    // Invalid UTF-8 and lone surrogates are only detected when the text is read.
-                    Fail(Reasons.InvalidText, name);
-                    return null;
-                }
-
+            case JsonValueKind.String when ReadString(value) is { } text:
+                return CleanText.Clean(text);
             case JsonValueKind.Number:
                 return CleanText.FormatNumber(value);
             case JsonValueKind.Undefined:
                 return null;
             default:
-                Fail(Reasons.NotText, name);
+                Fail(value.ValueKind == JsonValueKind.String ? Reasons.InvalidText : Reasons.NotText, name);
                 return null;
         }
     }
@@ -201,7 +191,7 @@ internal sealed class Fields(
     /// <summary>Returns a number, which may be written as text ("12.50"), or null if it is absent.</summary>
     public decimal? Number(string name)
     {
-        var value = Find(name);
+        var value = Value(name);
         switch (value.ValueKind)
         {
             case JsonValueKind.Number when value.TryGetDecimal(out var number):
@@ -242,7 +232,7 @@ internal sealed class Fields(
     /// <summary>Returns a Boolean, which may be written as text, 1 or 0, or null if it is absent.</summary>
     public bool? Flag(string name)
     {
-        var value = Find(name);
+        var value = Value(name);
         if (value.ValueKind == JsonValueKind.Undefined)
         {
             return null;
@@ -263,7 +253,7 @@ internal sealed class Fields(
     /// <summary>A time as <see cref="TimeText"/> reads it; null if absent.</summary>
     public DateTimeOffset? Time(string name)
     {
-        var value = Find(name);
+        var value = Value(name);
         if (value.ValueKind == JsonValueKind.Undefined)
         {
             return null;
@@ -321,23 +311,32 @@ internal sealed class Fields(
     }
 
     /// <summary>Returns a field's raw value, or undefined if it is missing.</summary>
-    public JsonElement Value(string name) => Find(name);
+    /// <remarks>Also finds the camel case form of a name, such as "orderId" for "order_id".</remarks>
+    public JsonElement Value(string name) =>
+        element.ValueKind != JsonValueKind.Object ? default
+        : element.TryGetProperty(name, out var value) && HasValue(value) ? value
+        : name.Contains('_', StringComparison.Ordinal) && element.TryGetProperty(CamelCase.From(name), out value)
+            && HasValue(value) ? value
+        : default;
 
     /// <summary>
     /// Converts a string, number or Boolean to cleaned text. Returns null for other, unreadable or empty values.
     /// </summary>
-    public static string? ToText(JsonElement value)
+    public static string? ToText(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.String => CleanText.Clean(ReadString(value)),
+        JsonValueKind.Number => CleanText.FormatNumber(value),
+        JsonValueKind.True => "true",
+        JsonValueKind.False => "false",
+        _ => null,
+    };
+
+    /// <summary>Returns null for invalid UTF-8 and lone surrogates, which only reading a string detects.</summary>
+    public static string? ReadString(JsonElement value)
     {
         try
         {
-            return value.ValueKind switch
-            {
-                JsonValueKind.String => CleanText.Clean(value.GetString()),
-                JsonValueKind.Number => CleanText.FormatNumber(value),
-                JsonValueKind.True => "true",
-                JsonValueKind.False => "false",
-                _ => null,
-            };
+            return value.GetString();
         }
         catch (InvalidOperationException)
         {
@@ -362,12 +361,4 @@ internal sealed class Fields(
             return null;
         }
     }
-
-    // Also finds the camel case form of a name, such as "orderId" for "order_id".
-    private JsonElement Find(string name) =>
-        element.ValueKind != JsonValueKind.Object ? default
-        : element.TryGetProperty(name, out var value) && HasValue(value) ? value
-        : name.Contains('_', StringComparison.Ordinal) && element.TryGetProperty(CamelCase.From(name), out value)
-            && HasValue(value) ? value
-        : default;
 }

@@ -169,6 +169,32 @@ internal sealed record ReadEvent
 
     /// <summary>The time in the log, by which a restore finds the messages that were published recently.</summary>
     public DateTimeOffset LoggedAt => Replay?.At ?? ReceivedAt;
+
+    /// <summary>Creates an event for which no sender has stated an id or a time.</summary>
+    public static ReadEvent Create(Guid eventId, string client, string kind, DateTimeOffset at) => new()
+    {
+        EventId = eventId,
+        MessageId = eventId.ToString(),
+        Client = client,
+        Kind = kind,
+        OccurredAt = at,
+        ReceivedAt = at,
+    };
+
+    /// <summary>Returns the link between the event's customer and browser, or null if it lacks one of them.</summary>
+    public CustomerIdentified? CreateLink(Source source) => CustomerId is null || AnonymousId is null ? null : new()
+    {
+        EventId = Guid.CreateVersion7(ReceivedAt),
+        CustomerId = CustomerId,
+        AnonymousId = AnonymousId,
+        IsGuest = IsGuest,
+        Source = source,
+        IdentifiedAt = OccurredAt,
+        ReceivedAt = ReceivedAt,
+        Backfill = Backfill,
+        PartitionKey = CustomerId,
+        TraceParent = TraceParent,
+    };
 }
 
 /// <summary>A request to process a rejected event again. An automatic replay has no audit context.</summary>

@@ -119,7 +119,7 @@ internal sealed class Redaction(PersonalData personal, Func<string, string, stri
 
     private void WriteScalar(Utf8JsonWriter writer, JsonElement value, string name, bool inPersonal)
     {
-        var text = value.ValueKind == JsonValueKind.String ? Readable(value) : value.GetRawText();
+        var text = value.ValueKind == JsonValueKind.String ? Fields.ReadString(value) : value.GetRawText();
         if (text is null)
         {
             writer.WriteStringValue(Mask);
@@ -152,18 +152,6 @@ internal sealed class Redaction(PersonalData personal, Func<string, string, stri
         {
             // PostgreSQL rejects U+0000 in JSON, so it is removed.
             writer.WriteStringValue(text.Replace("\0", "", StringComparison.Ordinal));
-        }
-    }
-
-    private static string? Readable(JsonElement value)
-    {
-        try
-        {
-            return value.GetString();
-        }
-        catch (InvalidOperationException)
-        {
-            return null;
         }
     }
 }

@@ -152,7 +152,7 @@ internal sealed class EventReader(
             Contact = shop?.Description.StoreContacts is true
                 ? ContactFields.Read(envelope, message, personal)
                 : null,
-            Link = isGuest || message is CustomerIdentified ? null : IdentityMapping.Link(envelope),
+            Link = isGuest || message is CustomerIdentified ? null : read.CreateLink(envelope.Source),
         };
     }
 
@@ -186,16 +186,8 @@ internal sealed class EventReader(
         return envelope with { AnonymousId = before == envelope.CustomerId ? null : before };
     }
 
-    private static ReadEvent Unreadable(Guid eventId, Receipt receipt, Rejection rejection) => new()
-    {
-        EventId = eventId,
-        MessageId = eventId.ToString(),
-        Client = receipt.Client,
-        Kind = Unknown,
-        Rejection = rejection,
-        OccurredAt = receipt.ReceivedAt,
-        ReceivedAt = receipt.ReceivedAt,
-    };
+    private static ReadEvent Unreadable(Guid eventId, Receipt receipt, Rejection rejection) =>
+        ReadEvent.Create(eventId, receipt.Client, Unknown, receipt.ReceivedAt) with { Rejection = rejection };
 
     private static int CountLines(JsonElement json, VocabularyEntry? entry) =>
         entry is { HasLines: true }

@@ -99,13 +99,9 @@ internal sealed class Intake(
             return problem;
         }
 
-        try
+        if (BatchSlicer.FindError(body) is { } error)
         {
-            BatchSlicer.Check(body);
-        }
-        catch (JsonException error)
-        {
-            return IngestionProblems.Malformed(error.Message);
+            return IngestionProblems.Malformed(error);
         }
 
         var receipt = NewReceipt(context, sentAt: null);

@@ -5,6 +5,7 @@ using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
 using Ecom.Hosting.OpenApi;
 using Ecom.Ingestion.Envelopes;
+using Ecom.Ingestion.RawLog;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -67,18 +68,12 @@ internal static class RejectionEndpoints
                 "Unknown state");
         }
 
-        long? before = null;
-        if (!string.IsNullOrEmpty(paging.Cursor))
+        long? before = long.TryParse(paging.Cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var position)
+            ? position
+            : null;
+        if (before is null && !string.IsNullOrEmpty(paging.Cursor))
         {
-            if (!long.TryParse(paging.Cursor, NumberStyles.None, CultureInfo.InvariantCulture, out var position))
-            {
-                return ApiErrors.Create(
-                    StatusCodes.Status400BadRequest,
-                    "cursor must be a value of next, or be left out.",
-                    "Unknown cursor");
-            }
-
-            before = position;
+            return LogEndpoints.UnknownCursor();
         }
 
         var max = Math.Clamp(limit, 1, MaxPageSize);
@@ -115,16 +110,9 @@ internal static class RejectionEndpoints
             return ApiErrors.Conflict("Cannot be replayed", reason);
         }
 
-        try
-        {
-            BatchSlicer.Check(body.IsEmpty ? "{}"u8.ToArray() : body);
-        }
-        catch (JsonException error)
-        {
-            return IngestionProblems.Malformed(error.Message);
-        }
-
-        return await intake.ReplayAsync(context, rejection, body);
+        return !body.IsEmpty && BatchSlicer.FindError(body) is { } error
+            ? IngestionProblems.Malformed(error)
+            : await intake.ReplayAsync(context, rejection, body);
     }
 
     private static async Task<Results<Ok<RejectedItem>, ProblemHttpResult>> GetRejected(

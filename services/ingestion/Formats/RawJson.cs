@@ -50,23 +50,12 @@ internal static class RawJson
     };
 
     /// <summary>Returns a field as text, or null if it is not a readable string or number.</summary>
-    public static string? FindText(this JsonElement parent, string name)
+    public static string? FindText(this JsonElement parent, string name) => parent.Find(name) switch
     {
-        var value = parent.Find(name);
-        try
-        {
-            return value.ValueKind switch
-            {
-                JsonValueKind.String => value.GetString(),
-                JsonValueKind.Number => value.GetRawText(),
-                _ => null,
-            };
-        }
-        catch (InvalidOperationException)
-        {
-            return null;
-        }
-    }
+        { ValueKind: JsonValueKind.String } text => Fields.ReadString(text),
+        { ValueKind: JsonValueKind.Number } number => number.GetRawText(),
+        _ => null,
+    };
 
     /// <summary>
     /// Enumerates an object's fields, skipping names that are not valid text. Other values have no fields.

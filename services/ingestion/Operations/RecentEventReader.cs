@@ -24,15 +24,16 @@ internal sealed class RecentEventReader(NpgsqlDataSource database)
     private const int Searched = 10_000;
 
     /// <summary>Reads the newest events, newest first.</summary>
-    public Task<IReadOnlyList<RecentEvent>> ReadAsync(int limit, CancellationToken cancellation) =>
-        ReadAsync($"select {Columns} from events {NewestFirst} limit @limit", new { limit }, cancellation);
+    public Task<List<RecentEvent>> ReadAsync(int limit, CancellationToken cancellation) =>
+        database.QueryLogAsync<RecentEvent>(
+            $"select {Columns} from events {NewestFirst} limit @limit", new { limit }, cancellation);
 
     /// <summary>Reads the custom events with the given name, newest first.</summary>
-    public Task<IReadOnlyList<RecentEvent>> ReadNamedAsync(string name, int limit, CancellationToken cancellation) =>
-        ReadAsync(ByName, new { name, limit }, cancellation);
+    public Task<List<RecentEvent>> ReadNamedAsync(string name, int limit, CancellationToken cancellation) =>
+        database.QueryLogAsync<RecentEvent>(ByName, new { name, limit }, cancellation);
 
     /// <summary>Reads the events of a kind among the newest 10,000, newest first.</summary>
-    public Task<IReadOnlyList<RecentEvent>> ReadKindAsync(string kind, int limit, CancellationToken cancellation)
+    public Task<List<RecentEvent>> ReadKindAsync(string kind, int limit, CancellationToken cancellation)
     {
         const string Sql = $"""
             select {Columns}
@@ -42,13 +43,6 @@ internal sealed class RecentEventReader(NpgsqlDataSource database)
             limit @limit
             """;
 
-        return ReadAsync(Sql, new { kind, limit, Searched }, cancellation);
-    }
-
-    private async Task<IReadOnlyList<RecentEvent>> ReadAsync(
-        string sql, object parameters, CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await connection.QueryLogAsync<RecentEvent>(sql, parameters, cancellation);
+        return database.QueryLogAsync<RecentEvent>(Sql, new { kind, limit, Searched }, cancellation);
     }
 }

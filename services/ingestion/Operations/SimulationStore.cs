@@ -24,8 +24,7 @@ internal sealed class SimulationStore(NpgsqlDataSource database)
                 else 'empty' end
             """;
 
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return (await connection.QueryAsync<string>(Sql, null, cancellation))[0];
+        return await database.QuerySingleAsync<string>(Sql, null, cancellation);
     }
 
     /// <returns>False if the shop has data of its own.</returns>

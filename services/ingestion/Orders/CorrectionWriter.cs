@@ -51,12 +51,7 @@ internal sealed class CorrectionWriter(
         }
 
         var now = EventClock.ToMicrosecond(clock.GetUtcNow());
-        var id = Guid.CreateVersion7(now);
-        var cause = new ReadEvent
-        {
-            EventId = id, MessageId = $"{id}", Client = client, Kind = "", OccurredAt = now, ReceivedAt = now,
-            Backfill = true,
-        };
+        var cause = ReadEvent.Create(Guid.CreateVersion7(now), client, kind: "", now) with { Backfill = true };
         await partitions.EnsureAsync(DateOnly.FromDateTime(now.UtcDateTime), cancellation);
         await using var connection = await database.OpenTransactionAsync(cancellation);
         await ErasureLock.ShareAsync(connection, cancellation);

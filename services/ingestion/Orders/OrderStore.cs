@@ -138,8 +138,7 @@ internal sealed class OrderStore(NpgsqlDataSource database)
     {
         const string Sql = "select body, occurred_at from events where kind = 'OrderChanged' and subject = @orderId";
 
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        var rows = await connection.QueryLogAsync<(string Body, DateTime At)>(Sql, new { orderId }, cancellation);
+        var rows = await database.QueryLogAsync<(string Body, DateTime At)>(Sql, new { orderId }, cancellation);
         return
         [
             .. rows.Select(row => (Change: Outbox.Deserialize<OrderChanged>(row.Body), row.At))

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text.Json;
 using Ecom.Api;
 using Ecom.Contracts.Customers;
@@ -240,17 +239,8 @@ internal sealed class RequestStore(
         JsonSerializer.Serialize(
             new Confirmations(request.Services, request.Destinations, request.LegalHold, request.CaseHold));
 
-    private RequestWork? Decrypt(byte[] work)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize<RequestWork>(_cipher.Decrypt(work));
-        }
-        catch (CryptographicException)
-        {
-            return null;
-        }
-    }
+    private RequestWork? Decrypt(byte[] work) =>
+        _cipher.TryDecrypt(work) is { } json ? JsonSerializer.Deserialize<RequestWork>(json) : null;
 
     private async Task<List<PrivacyRequest>> QueryAsync(string rest, object values, CancellationToken cancellation) =>
         (await database.QueryAsync<Row>($"{Select} {rest}", values, cancellation)).ConvertAll(ToRequest);

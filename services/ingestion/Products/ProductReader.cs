@@ -116,19 +116,13 @@ internal sealed class ProductReader(
     private ReadEvent Result(JsonElement json, Receipt receipt, EventErrors errors, ProductChanged? product)
     {
         var eventId = product?.EventId ?? Guid.CreateVersion7(receipt.ReceivedAt);
-        var isRejected = errors.Rejection is not null;
-        return new ReadEvent
+        return ReadEvent.Create(eventId, receipt.Client, nameof(ProductChanged), receipt.ReceivedAt) with
         {
-            EventId = eventId,
-            MessageId = eventId.ToString(),
-            Client = receipt.Client,
             ImportId = receipt.ImportId,
-            Kind = nameof(ProductChanged),
-            Message = isRejected ? null : product,
+            Message = errors.Rejection is null ? product : null,
             // The path can contain the name of an attribute, and the database cannot store every character.
             Rejection = errors.Rejection is { } error ? error with { Path = CleanText.ForLookup(error.Path) } : null,
             OccurredAt = product?.ChangedAt ?? receipt.ReceivedAt,
-            ReceivedAt = receipt.ReceivedAt,
             TraceParent = receipt.TraceParent,
             Backfill = product?.Backfill ?? false,
             Ignored = errors.Ignored,

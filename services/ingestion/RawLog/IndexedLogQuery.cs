@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Dapper;
 using Ecom.Storage.Postgres;
+using Npgsql;
 
 namespace Ecom.Ingestion.RawLog;
 
@@ -28,5 +29,13 @@ internal static class IndexedLogQuery
         var rows = await results.ReadAsync<T>();
         await results.ReadAsync();
         return rows.AsList();
+    }
+
+    /// <summary>All rows of one statement, which gets its own connection.</summary>
+    public static async Task<List<T>> QueryLogAsync<T>(
+        this NpgsqlDataSource database, string sql, object arguments, CancellationToken cancellation)
+    {
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await connection.QueryLogAsync<T>(sql, arguments, cancellation);
     }
 }

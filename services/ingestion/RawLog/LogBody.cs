@@ -24,6 +24,10 @@ internal static class LogBody
         typeof(PaymentDisputed), typeof(ProductChanged), typeof(CustomerIdentified), typeof(OrderChanged),
     }.ToDictionary(type => type.Name);
 
+    /// <summary>Returns the type of the bus message that carries the events of a kind.</summary>
+    public static Type GetMessageType(string kind) => MessageTypes.GetValueOrDefault(
+        kind, kind == nameof(CustomEvent) ? typeof(CustomEventsRecorded) : typeof(InteractionsRecorded));
+
     public static string ToPublished(string kind, string stored)
     {
         var buffer = new ArrayBufferWriter<byte>();

@@ -4,6 +4,7 @@ using Ecom.Contracts.Customers;
 using Ecom.Contracts.Orders;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
+using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Ecom.Ingestion.RawLog;
 
@@ -38,6 +39,9 @@ internal static class LogEndpoints
             .ProducesProblem(StatusCodes.Status400BadRequest);
     }
 
+    public static ProblemHttpResult UnknownCursor() => ApiErrors.Create(
+        StatusCodes.Status400BadRequest, "cursor must be a value of next, or be left out.", "Unknown cursor");
+
     private static Task<LogCoverage> GetLogCoverage(LogCoverageReader coverage, CancellationToken cancellation) =>
         coverage.ReadAsync(cancellation);
 
@@ -52,12 +56,9 @@ internal static class LogEndpoints
         bool orderChanges = false,
         bool anonymousInteractions = true)
     {
-        if (!LogCursor.TryParse(paging.Cursor, out var cursor))
+        if (LogCursor.Parse(paging.Cursor) is not { } cursor)
         {
-            await ApiErrors.Create(
-                StatusCodes.Status400BadRequest,
-                "cursor must be a value of next, or be left out.",
-                "Unknown cursor").ExecuteAsync(context);
+            await UnknownCursor().ExecuteAsync(context);
             return;
         }
 
@@ -99,26 +100,18 @@ internal static class LogEndpoints
     {
         writer.WriteStartObject();
         writer.WriteStartArray("messages");
-        for (var i = 0; i < rows.Count;)
+        foreach (var message in rows.GroupBy(row => row.BusMessageId))
         {
-            var end = i + 1;
-            while (end < rows.Count && rows[end].BusMessageId == rows[i].BusMessageId)
+            if (message.Select(row => row.Body).OfType<string>().ToArray() is [_, ..] bodies)
             {
-                end++;
+                WriteMessage(writer, message.Key, message.First().Kind, bodies);
             }
 
-            if (rows.FindIndex(i, end - i, row => row.Body is not null) >= 0)
+            foreach (var row in message)
             {
-                WriteMessage(writer, rows, i, end);
-            }
-
-            for (; i < end; i++)
-            {
-                if (rows[i] is { LinkMessageId: { } linkId, LinkBody: { } link })
+                if (row is { LinkMessageId: { } linkId, LinkBody: { } link })
                 {
-                    StartMessage(writer, linkId, typeof(CustomerIdentified).FullName!);
-                    LogBody.WritePublished(writer, nameof(CustomerIdentified), link);
-                    writer.WriteEndObject();
+                    WriteMessage(writer, linkId, nameof(CustomerIdentified), [link]);
                 }
             }
         }
@@ -130,42 +123,25 @@ internal static class LogEndpoints
         writer.WriteEndObject();
     }
 
-    private static void WriteMessage(Utf8JsonWriter writer, List<LogRow> rows, int start, int end)
+    private static void WriteMessage(Utf8JsonWriter writer, Guid messageId, string kind, string[] stored)
     {
-        if (LogBody.MessageTypes.TryGetValue(rows[start].Kind, out var type))
+        writer.WriteStartObject();
+        writer.WriteString("messageId", messageId);
+        writer.WriteString("type", LogBody.GetMessageType(kind).FullName);
+        writer.WritePropertyName("body");
+        if (LogBody.MessageTypes.ContainsKey(kind))
         {
-            StartMessage(writer, rows[start].BusMessageId, type.FullName!);
-            LogBody.WritePublished(writer, rows[start].Kind, rows[start].Body!);
+            LogBody.WritePublished(writer, kind, stored[0]);
         }
         else
         {
-            var isCustom = rows[start].Kind == nameof(CustomEvent);
-            StartMessage(
-                writer,
-                rows[start].BusMessageId,
-                (isCustom ? typeof(CustomEventsRecorded) : typeof(InteractionsRecorded)).FullName!);
             writer.WriteStartObject();
-            writer.WriteStartArray(isCustom ? "events" : "interactions");
-            for (var i = start; i < end; i++)
-            {
-                if (rows[i].Body is { } body)
-                {
-                    LogBody.WritePublished(writer, rows[i].Kind, body);
-                }
-            }
-
+            writer.WriteStartArray(kind == nameof(CustomEvent) ? "events" : "interactions");
+            Array.ForEach(stored, body => LogBody.WritePublished(writer, kind, body));
             writer.WriteEndArray();
             writer.WriteEndObject();
         }
 
         writer.WriteEndObject();
-    }
-
-    private static void StartMessage(Utf8JsonWriter writer, Guid messageId, string type)
-    {
-        writer.WriteStartObject();
-        writer.WriteString("messageId", messageId);
-        writer.WriteString("type", type);
-        writer.WritePropertyName("body");
     }
 }

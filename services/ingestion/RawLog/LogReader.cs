@@ -34,9 +34,8 @@ internal sealed class LogReader(NpgsqlDataSource database)
             limit @limit
             """;
 
-        await using var connection = await database.OpenConnectionAsync(cancellation);
         filter ??= new LogFilter([], []);
-        return await connection.QueryLogAsync<LogRow>(
+        return await database.QueryLogAsync<LogRow>(
             Sql,
             new { after.TransactionId, after.Position, limit, filter.Without, filter.WithoutAnonymous },
             cancellation);
@@ -49,8 +48,7 @@ internal sealed class LogReader(NpgsqlDataSource database)
     {
         const string Sql = $"select position from events where {After} {InOrder} limit 1";
 
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return await connection.QueryLogAsync<long>(Sql, new { after.TransactionId, after.Position }, cancellation)
+        return await database.QueryLogAsync<long>(Sql, new { after.TransactionId, after.Position }, cancellation)
             is not [];
     }
 }
@@ -84,26 +82,14 @@ internal sealed record LogRow
 /// <summary>A position in the log, just after a row.</summary>
 internal readonly record struct LogCursor(long TransactionId, long Position)
 {
-    /// <summary>Parses "transaction-position". Null or empty text means the start of the log.</summary>
-    public static bool TryParse(string? text, out LogCursor cursor)
-    {
-        cursor = default;
-        if (string.IsNullOrEmpty(text))
-        {
-            return true;
-        }
-
-        var parts = text.Split('-');
-        if (parts.Length == 2
-            && long.TryParse(parts[0], NumberStyles.None, CultureInfo.InvariantCulture, out var transaction)
-            && long.TryParse(parts[1], NumberStyles.None, CultureInfo.InvariantCulture, out var position))
-        {
-            cursor = new LogCursor(transaction, position);
-            return true;
-        }
-
-        return false;
-    }
+    /// <summary>Parses "transaction-position", or returns null. No text means the start of the log.</summary>
+    public static LogCursor? Parse(string? text) =>
+        string.IsNullOrEmpty(text) ? default(LogCursor)
+        : text.Split('-') is [var first, var second]
+            && long.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out var transaction)
+            && long.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out var position)
+            ? new LogCursor(transaction, position)
+        : null;
 
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{TransactionId}-{Position}");
 }

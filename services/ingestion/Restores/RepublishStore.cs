@@ -66,7 +66,7 @@ internal sealed class RepublishStore(NpgsqlDataSource database, Outbox outbox, I
         var rows = await connection.QueryLogAsync<(Guid Id, string Kind, DateTime At)>(
             BuildQuery("received_at", "is not null"), new { progress.Position, last }, cancellation);
         var messages = rows.DistinctBy(row => row.Id)
-            .Select(row => new LoggedMessage(row.Id, GetMessageType(row.Kind), row.At));
+            .Select(row => new LoggedMessage(row.Id, LogBody.GetMessageType(row.Kind), row.At));
         return ([.. messages], last);
     }
 
@@ -90,7 +90,8 @@ internal sealed class RepublishStore(NpgsqlDataSource database, Outbox outbox, I
                 BuildQuery("sent.body", "= any(@ids)"), new { progress.Position, last, ids }, cancellation);
             var messages = rows
                 .GroupBy(
-                    row => (row.Id, Type: GetMessageType(row.Kind)), row => LogBody.ToPublished(row.Kind, row.Body))
+                    row => (row.Id, Type: LogBody.GetMessageType(row.Kind)),
+                    row => LogBody.ToPublished(row.Kind, row.Body))
                 .Select(bodies => ToMessage(bodies.Key.Id, bodies.Key.Type, bodies));
             await outbox.AddAsync(connection, [.. messages], cancellation);
             await connection.CommitAsync(cancellation);
@@ -106,9 +107,6 @@ internal sealed class RepublishStore(NpgsqlDataSource database, Outbox outbox, I
         where {InPage} and sent.id {idCondition}
         order by transaction_id, position
         """;
-
-    private static Type GetMessageType(string kind) => LogBody.MessageTypes.GetValueOrDefault(
-        kind, kind == nameof(CustomEvent) ? typeof(CustomEventsRecorded) : typeof(InteractionsRecorded));
 
     private static OutboxMessage ToMessage(Guid id, Type type, IEnumerable<string> bodies) =>
         new(id, type, Encoding.UTF8.GetBytes(type.Name switch

@@ -105,7 +105,6 @@ internal sealed class InactiveCustomerStore(
 
         var scope = await scopes.ReadAsync(new PersonKey(id), cancellation);
         string[] ids = [id, .. scope.Ids, .. scope.Browsers];
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        return (await connection.QueryLogAsync<int>(Sql, new { id, ids, before }, cancellation)).Count > 0;
+        return (await database.QueryLogAsync<int>(Sql, new { id, ids, before }, cancellation)).Count > 0;
     }
 }

@@ -61,23 +61,6 @@ internal sealed class IdentityMapping(PersonalData personal, TraitReader reader,
             };
     }
 
-    /// <summary>Returns the link for an event that has both a customer id and a browser id, otherwise null.</summary>
-    public static CustomerIdentified? Link(Envelope envelope) =>
-        envelope is not { CustomerId: { } customerId, AnonymousId: { } anonymousId }
-            ? null
-            : new CustomerIdentified
-            {
-                EventId = Guid.CreateVersion7(envelope.Receipt.ReceivedAt),
-                CustomerId = customerId,
-                AnonymousId = anonymousId,
-                Source = envelope.Source,
-                IdentifiedAt = envelope.OccurredAt,
-                ReceivedAt = envelope.Receipt.ReceivedAt,
-                Backfill = envelope.Backfill,
-                PartitionKey = customerId,
-                TraceParent = envelope.Receipt.TraceParent,
-            };
-
     // Segment's address is an object. Shops also send a single line of text, from which no country is read.
     private static Fields? Address(Fields traits) => traits.IsObject("address") ? traits.Object("address") : null;
 }

@@ -119,21 +119,21 @@ internal sealed class RefundMapping(MoneyReader money, OrderLines orderLines)
     // Only a refund with an id can change its state.
     private static OrderReport ReadReport(Envelope envelope, bool hasId)
     {
-        var status = envelope.Properties.Lenient.ShortText("status")?.ToLowerInvariant();
+        var properties = envelope.Properties.Lenient;
+        var status = properties.ShortText("status")?.ToLowerInvariant();
         var asOf = OrderReport.ReadUpdatedAt(envelope) ?? (status is null ? null : envelope.OccurredAt);
-        var report = ReadReporter(envelope.Properties);
-        return report with { IsFailed = status == "failed", UpdatedAt = hasId ? asOf : null };
+        return new OrderReport
+        {
+            ReportedBy = properties.Id("reported_by")?.ToLowerInvariant(),
+            IsCumulative = properties.Flag("cumulative") ?? false,
+            RequiresOrder = properties.Flag("requires_order") ?? false,
+            PaymentIds = properties.IsMissing("reported_by") && properties.IsMissing("cumulative")
+                ? []
+                : OrderReport.ReadPaymentIds(properties),
+            IsFailed = status == "failed",
+            UpdatedAt = hasId ? asOf : null,
+        };
     }
-
-    private static OrderReport ReadReporter(Fields properties) => new()
-    {
-        ReportedBy = properties.Lenient.Id("reported_by")?.ToLowerInvariant(),
-        IsCumulative = properties.Lenient.Flag("cumulative") ?? false,
-        RequiresOrder = properties.Lenient.Flag("requires_order") ?? false,
-        PaymentIds = properties.IsMissing("reported_by") && properties.IsMissing("cumulative")
-            ? []
-            : OrderReport.ReadPaymentIds(properties),
-    };
 
     private Money ReadTotal(
         Fields properties, string? amount, ReadLines lines, bool hasLines, EventCurrency currency) =>

@@ -20,9 +20,6 @@ public sealed class HistoryReader(ReadOptions options) : IDisposable
     private List<MappingDraft> _drafts = [];
     private DiskSort<Record>? _records;
 
-    /// <summary>The recognised tables.</summary>
-    public IReadOnlyList<MappedTable> Tables => _tables;
-
     /// <summary>How each table is read. It is also set when reading fails with open questions.</summary>
     public IReadOnlyList<MappingProposal> Proposals => _drafts.ConvertAll(ColumnStep.Propose);
 

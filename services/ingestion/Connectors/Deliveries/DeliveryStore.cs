@@ -1,9 +1,9 @@
-using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Ecom.Hosting.Http;
 using Ecom.Import.Vendors;
 using Ecom.Ingestion.Connectors.Protocols;
+using Ecom.Ingestion.Customers;
 using Ecom.Shops.Privacy;
 using Ecom.Storage.Erasure;
 using Ecom.Storage.Postgres;
@@ -227,17 +227,8 @@ internal sealed class DeliveryStore(
         };
     }
 
-    private JsonElement Decrypt(byte[] body)
-    {
-        try
-        {
-            return JsonElement.Parse(_cipher.Decrypt(body));
-        }
-        catch (CryptographicException)
-        {
-            return default;
-        }
-    }
+    private JsonElement Decrypt(byte[] body) =>
+        _cipher.TryDecrypt(body) is { } json ? JsonElement.Parse(json) : default;
 
     private sealed record Row
     {
