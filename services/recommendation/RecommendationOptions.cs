@@ -22,10 +22,6 @@ internal sealed class RecommendationOptions
     [Range(1, 200)]
     public int MaxProductsPerResponse { get; init; } = 50;
 
-    /// <summary>The number of recent products that form a visitor's session.</summary>
-    [Range(1, 100)]
-    public int SessionLength { get; init; } = 20;
-
     /// <summary>How long a session is kept after its last event, and how long searches are kept.</summary>
     [DurationRange("00:10:00", "90.00:00:00")]
     public TimeSpan SessionLifetime { get; init; } = TimeSpan.FromDays(7);
