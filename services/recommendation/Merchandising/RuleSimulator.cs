@@ -23,7 +23,7 @@ internal static class RuleSimulator
     {
         var others = active.Where(one => one.Number != rule.Number && one.IsActiveAt(now)).ToArray();
         var sets = SetsByPlacement(rule, others, samples, catalogue);
-        var (gained, lost) = (new Dictionary<string, int>(), new Dictionary<string, int>());
+        var (gained, lost) = (new List<string>(), new List<string>());
         var examples = new List<RuleExample>();
         var (changed, clicksLost) = (0, 0);
         foreach (var sample in samples)
@@ -36,8 +36,8 @@ internal static class RuleSimulator
             }
 
             changed++;
-            Add(gained, after.Except(before));
-            Add(lost, before.Except(after));
+            gained.AddRange(after.Except(before));
+            lost.AddRange(before.Except(after));
             clicksLost += sample.Clicked.Select(catalogue.GetGroupId)
                 .Intersect(before.Select(catalogue.GetGroupId)).Except(after.Select(catalogue.GetGroupId)).Count();
             if (examples.Count < MaxExamples)
@@ -100,16 +100,8 @@ internal static class RuleSimulator
         After = after,
     };
 
-    private static void Add(Dictionary<string, int> counts, IEnumerable<string> products)
-    {
-        foreach (var product in products)
-        {
-            counts[product] = counts.GetValueOrDefault(product) + 1;
-        }
-    }
-
-    private static ProductCount[] Top(Dictionary<string, int> counts) =>
-        [.. counts
+    private static ProductCount[] Top(List<string> products) =>
+        [.. products.CountBy(product => product)
             .OrderByDescending(pair => pair.Value)
             .ThenBy(pair => pair.Key, StringComparer.Ordinal)
             .Take(MaxProducts)

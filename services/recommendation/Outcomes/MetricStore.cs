@@ -94,49 +94,32 @@ internal sealed class MetricStore(NpgsqlDataSource database, Outbox outbox)
             """;
         const string Insert = """
             insert into measurements (model_version, from_at, to_at, answers)
-            values (@Version, @From, @until, @Answers)
+            values (@version, @from, @until, @answers)
             """;
 
         await using var connection = await database.OpenTransactionAsync(cancellation);
-        var open = await connection.QueryAsync<OpenWindow>(
-            Open, new { until, minResponses, DayBefore = until - TimeSpan.FromDays(1) }, cancellation);
-        foreach (var window in open)
+        var open = await connection
+            .QueryAsync<(int Version, DateTimeOffset From, long Answers, long Impressions, long Clicks)>(
+                Open, new { until, minResponses, DayBefore = until - TimeSpan.FromDays(1) }, cancellation);
+        foreach (var (version, from, answers, impressions, clicks) in open)
         {
-            await connection.ExecuteAsync(
-                Insert, new { window.Version, window.From, until, window.Answers }, cancellation);
+            await connection.ExecuteAsync(Insert, new { version, from, until, answers }, cancellation);
+            var message = new ModelOutcomesMeasured
+            {
+                Model = Composition.Model,
+                Version = version,
+                Metrics = new Dictionary<string, double>
+                {
+                    ["clickThroughRate"] = (double)clicks / Math.Max(1, impressions),
+                },
+                SampleSize = (int)Math.Min(int.MaxValue, answers),
+                From = from,
+                To = until,
+            };
+            await outbox.AddAsync(connection, [new OutboxMessage(Guid.CreateVersion7(), message)], cancellation);
         }
 
-        await outbox.AddAsync(
-            connection,
-            [.. open.Select(window => new OutboxMessage(Guid.CreateVersion7(), ToMessage(window, until)))],
-            cancellation);
         await connection.CommitAsync(cancellation);
         return open.Count;
-    }
-
-    private static ModelOutcomesMeasured ToMessage(OpenWindow window, DateTimeOffset until) => new()
-    {
-        Model = Composition.Model,
-        Version = window.Version,
-        Metrics = new Dictionary<string, double>
-        {
-            ["clickThroughRate"] = (double)window.Clicks / Math.Max(1, window.Impressions),
-        },
-        SampleSize = (int)Math.Min(int.MaxValue, window.Answers),
-        From = window.From,
-        To = until,
-    };
-
-    private sealed record OpenWindow
-    {
-        public required int Version { get; init; }
-
-        public required DateTimeOffset From { get; init; }
-
-        public required long Answers { get; init; }
-
-        public required long Impressions { get; init; }
-
-        public required long Clicks { get; init; }
     }
 }

@@ -15,18 +15,6 @@ internal sealed class OutcomeRetentionStore(
 
     public async Task PruneAsync(CancellationToken cancellation)
     {
-        const string Events = """
-            delete from outcome_events where ctid = any(array(
-                select ctid from outcome_events where counted and recorded_at < @before limit @BatchSize))
-            """;
-        const string Interactions = """
-            delete from answer_touches where ctid = any(array(
-                select ctid from answer_touches where first_at < @before limit @BatchSize))
-            """;
-        const string Shown = """
-            delete from shown_products where ctid = any(array(
-                select ctid from shown_products where day < @before limit @BatchSize))
-            """;
         const string Metrics = """
             delete from answer_hours where hour < @before;
             delete from control_group_orders where at < @before;
@@ -36,14 +24,16 @@ internal sealed class OutcomeRetentionStore(
         var now = clock.GetUtcNow();
         var outcomes = now - options.Value.AttributionWindow - Redelivery;
         var metrics = now - TimeSpan.FromDays(options.Value.MetricDays);
-        await DeleteAsync(Events, outcomes, cancellation);
-        await DeleteAsync(Interactions, outcomes, cancellation);
-        await DeleteAsync(Shown, metrics, cancellation);
+        await DeleteAsync("outcome_events", "counted and recorded_at < @before", outcomes, cancellation);
+        await DeleteAsync("answer_touches", "first_at < @before", outcomes, cancellation);
+        await DeleteAsync("shown_products", "day < @before", metrics, cancellation);
         await database.ExecuteAsync(Metrics, new { before = metrics }, cancellation);
     }
 
-    private async Task DeleteAsync(string sql, DateTimeOffset before, CancellationToken cancellation)
+    private async Task DeleteAsync(string table, string isOld, DateTimeOffset before, CancellationToken cancellation)
     {
+        var batch = $"select ctid from {table} where {isOld} limit @BatchSize";
+        var sql = $"delete from {table} where ctid = any(array({batch}))";
         await using var connection = await database.OpenConnectionAsync(cancellation);
         while (await connection.ExecuteAsync(sql, new { before, BatchSize }, cancellation) == BatchSize)
         {

@@ -103,9 +103,9 @@ internal sealed class OutcomeStore(
             return;
         }
 
-        var erasedIds = await erased.FindAsync(connection, recent.SelectMany(GetVisitors), cancellation);
-        var retained = recent.Where(one => !GetVisitors(one).Any(erasedIds.Contains)
-            && !erasedIds.Covers(GetVisitors(one).FirstOrDefault(), one.OccurredAt)).ToArray();
+        var erasedIds = await erased.FindAsync(connection, recent.SelectMany(one => one.Visitors), cancellation);
+        var retained = recent.Where(one => !one.Visitors.Any(erasedIds.Contains)
+            && !erasedIds.Covers(one.Visitors.FirstOrDefault(), one.OccurredAt)).ToArray();
         await connection.ExecuteAsync(
             Sql,
             new
@@ -210,19 +210,6 @@ internal sealed class OutcomeStore(
         await database.ExecuteAsync(Sql, new { customers, browsers }, cancellation);
     }
 
-    private static IEnumerable<string> GetVisitors(OutcomeEvent one)
-    {
-        if (one.CustomerId is not null)
-        {
-            yield return Recommendation.Visitors.Visitor.Customer(one.CustomerId);
-        }
-
-        if (one.AnonymousId is not null)
-        {
-            yield return Recommendation.Visitors.Visitor.Anonymous(one.AnonymousId);
-        }
-    }
-
     /// <summary>Records the interactions that carry a response ID.</summary>
     /// <returns>
     /// The new interactions. Each product of a response counts at most one click and one cart addition.
@@ -231,7 +218,7 @@ internal sealed class OutcomeStore(
         NpgsqlConnection connection, IReadOnlyCollection<OutcomeEvent> events, CancellationToken cancellation)
     {
         var named = events.Where(one => ResponseId.TryRead(one.AnswerId) is not null).ToArray();
-        var rows = await connection.QueryAsync<InteractionRow>(
+        var rows = await connection.QueryAsync<(string AnswerId, DateTimeOffset At, bool Clicked, bool Carted)>(
             RecordSql,
             new
             {
@@ -254,16 +241,5 @@ internal sealed class OutcomeStore(
                 Carts = row.Carted ? 1 : 0,
             }),
         ];
-    }
-
-    private sealed record InteractionRow
-    {
-        public required string AnswerId { get; init; }
-
-        public required DateTimeOffset At { get; init; }
-
-        public required bool Clicked { get; init; }
-
-        public required bool Carted { get; init; }
     }
 }

@@ -10,19 +10,15 @@ internal sealed class PlacementStore(NpgsqlDataSource database, ChangeStore chan
 {
     private const string Kind = "placement";
 
-    private const string Columns =
-        "select name, version, settings::text as settings, changed_by, changed_at from placements";
-
     public static async Task<StoredPlacement?> FindAsync(
         NpgsqlConnection connection, string name, CancellationToken cancellation) =>
-        (await connection.QuerySingleOrDefaultAsync<PlacementRow>(
-            $"{Columns} where name = @name", new { name }, cancellation))?.ToPlacement();
+        (await ReadAsync(connection, "where name = @name", new { name }, cancellation)).SingleOrDefault();
 
     /// <summary>All placements by name.</summary>
     public async Task<IReadOnlyList<StoredPlacement>> ReadAllAsync(CancellationToken cancellation)
     {
-        var rows = await database.QueryAsync<PlacementRow>($"{Columns} order by name", null, cancellation);
-        return [.. rows.Select(row => row.ToPlacement())];
+        await using var connection = await database.OpenConnectionAsync(cancellation);
+        return await ReadAsync(connection, "order by name", null, cancellation);
     }
 
     /// <summary>Adds or changes a placement.</summary>
@@ -106,31 +102,24 @@ internal sealed class PlacementStore(NpgsqlDataSource database, ChangeStore chan
             ChangedAt = now,
         };
 
-    private sealed record PlacementRow
+    private static async Task<List<StoredPlacement>> ReadAsync(
+        NpgsqlConnection connection, string where, object? parameters, CancellationToken cancellation)
     {
-        public required string Name { get; init; }
-
-        public required int Version { get; init; }
-
-        public required string Settings { get; init; }
-
-        public required string ChangedBy { get; init; }
-
-        public required DateTimeOffset ChangedAt { get; init; }
-
-        public StoredPlacement ToPlacement() => new()
+        var rows = await connection.QueryAsync<(string Name, int Version, string Json, string By, DateTimeOffset At)>(
+            $"select name, version, settings::text, changed_by, changed_at from placements {where}",
+            parameters,
+            cancellation);
+        return rows.ConvertAll(row => new StoredPlacement
         {
-            Name = Name,
-            Version = Version,
-            Settings = ReadSettings(),
-            ChangedBy = ChangedBy,
-            ChangedAt = ChangedAt,
-        };
+            Name = row.Name,
+            Version = row.Version,
 
-        // A built-in placement that nobody has saved follows the defaults of this release.
-        private PlacementSettings ReadSettings() =>
-            (Version, ChangedBy) is (1, "default") && DefaultPlacements.All.TryGetValue(Name, out var defaults)
-                ? defaults with { }
-                : JsonSerializer.Deserialize<PlacementSettings>(Settings, JsonSerializerOptions.Web)!;
+            // A built-in placement that nobody has saved follows the defaults of this release.
+            Settings = row is { Version: 1, By: "default" } && DefaultPlacements.All.TryGetValue(row.Name, out var own)
+                ? own with { }
+                : JsonSerializer.Deserialize<PlacementSettings>(row.Json, JsonSerializerOptions.Web)!,
+            ChangedBy = row.By,
+            ChangedAt = row.At,
+        });
     }
 }

@@ -1,17 +1,13 @@
-using Ecom.Contracts.Models;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Recommendation.Ratings;
 
-/// <summary>Stores the served rating model and reads visitors' ratings.</summary>
-internal sealed class RatingStore(NpgsqlDataSource database, CurrentRatings current)
+/// <summary>Reads visitors' ratings.</summary>
+internal sealed class RatingStore(NpgsqlDataSource database)
 {
     // Limits the work of one prediction.
     private const int MaxRatings = 200;
-
-    public Task PromoteAsync(ModelPromoted model, CancellationToken cancellation) =>
-        current.PromoteAsync(model.Version, model.ArtefactPath, model.ArtefactSha256, model.PromotedAt, cancellation);
 
     /// <summary>Returns a visitor's most recent ratings, oldest first.</summary>
     public async Task<IReadOnlyList<(string Product, float Rating)>> ReadRatingsAsync(

@@ -25,15 +25,10 @@ internal static class GenerationEndpoints
     }
 
     private static async Task<Results<Ok<IReadOnlyList<Generation>>, ValidationProblem>> GetGenerations(
-        GenerationStore generations, CancellationToken cancellation, int limit = 20)
-    {
-        if (limit is < 1 or > MaxLimit)
-        {
-            return ApiErrors.Invalid("limit", $"Must be between 1 and {MaxLimit}.");
-        }
-
-        return TypedResults.Ok(await generations.ReadAllAsync(limit, cancellation));
-    }
+        GenerationStore generations, CancellationToken cancellation, int limit = 20) =>
+        Paging.Validate(limit, MaxLimit) is { Count: > 0 } errors
+            ? ApiErrors.Invalid(errors)
+            : TypedResults.Ok(await generations.ReadAllAsync(limit, cancellation));
 
     private static async Task<Results<Accepted<IReadOnlyList<Generation>>, ProblemHttpResult>> PostGeneration(
         GenerationStore generations, CancellationToken cancellation) =>

@@ -7,13 +7,17 @@ using MassTransit;
 namespace Ecom.Recommendation.Refresh;
 
 /// <summary>Rolls out a promoted recommendation model, or stores a promoted rating model.</summary>
-internal sealed class ModelPromotedConsumer(RolloutStore rollouts, RatingStore ratings) : IConsumer<ModelPromoted>
+internal sealed class ModelPromotedConsumer(RolloutStore rollouts, CurrentRatings ratings) : IConsumer<ModelPromoted>
 {
-    public Task Consume(ConsumeContext<ModelPromoted> context) => context.Message.Model switch
+    public Task Consume(ConsumeContext<ModelPromoted> context)
     {
-        Composition.Model => rollouts.PromoteAsync(
-            InboxEntry.From(context), context.Message, context.CancellationToken),
-        Composition.RatingsModel => ratings.PromoteAsync(context.Message, context.CancellationToken),
-        _ => Task.CompletedTask,
-    };
+        var (model, cancellation) = (context.Message, context.CancellationToken);
+        return model.Model switch
+        {
+            Composition.Model => rollouts.PromoteAsync(InboxEntry.From(context), model, cancellation),
+            Composition.RatingsModel => ratings.PromoteAsync(
+                model.Version, model.ArtefactPath, model.ArtefactSha256, model.PromotedAt, cancellation),
+            _ => Task.CompletedTask,
+        };
+    }
 }

@@ -1,6 +1,7 @@
 using Ecom.Contracts.Behaviour;
 using Ecom.Contracts.Orders;
 using Ecom.Ledger;
+using Ecom.Recommendation.Visitors;
 
 namespace Ecom.Recommendation.Responses;
 
@@ -33,6 +34,9 @@ internal sealed record OutcomeEvent
     public long Deductions { get; init; }
 
     public required DateTimeOffset OccurredAt { get; init; }
+
+    /// <summary>The <see cref="Visitor"/> keys of the customer and the browser.</summary>
+    public IEnumerable<string> Visitors => Visitor.GetKeys(CustomerId, AnonymousId);
 
     /// <summary>
     /// Returns the clicks on recommended products and all cart additions, excluding imported history and bots.

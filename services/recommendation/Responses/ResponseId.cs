@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Globalization;
 
 namespace Ecom.Recommendation.Responses;
@@ -91,11 +92,7 @@ internal sealed record ResponseId
     {
         Span<byte> bytes = stackalloc byte[16];
         guid.TryWriteBytes(bytes, bigEndian: true, out _);
-        var milliseconds = 0L;
-        foreach (var one in bytes[..6])
-        {
-            milliseconds = (milliseconds << 8) | one;
-        }
+        var milliseconds = (long)(BinaryPrimitives.ReadUInt64BigEndian(bytes) >> 16);
 
         // 48 bits extend beyond the year 10,000, which a date cannot represent.
         return DateTimeOffset.FromUnixTimeMilliseconds(

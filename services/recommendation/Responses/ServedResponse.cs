@@ -39,19 +39,5 @@ internal sealed record ServedResponse
     public IReadOnlyList<string> Page { get; init; } = [];
 
     /// <summary>The <see cref="Visitor"/> keys of the customer and the browser.</summary>
-    public IEnumerable<string> Visitors
-    {
-        get
-        {
-            if (Message.CustomerId is { } customer)
-            {
-                yield return Visitor.Customer(customer);
-            }
-
-            if (AnonymousId is { } browser)
-            {
-                yield return Visitor.Anonymous(browser);
-            }
-        }
-    }
+    public IEnumerable<string> Visitors => Visitor.GetKeys(Message.CustomerId, AnonymousId);
 }

@@ -1,10 +1,9 @@
-using Ecom.Recommendation.Refresh;
 using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.Recommendation.Visitors;
 
-/// <summary>Deletes old searches and refunds, and stores the progress of <see cref="ActivityJob"/>.</summary>
+/// <summary>Deletes old searches and refunds.</summary>
 internal sealed class ActivityStore(NpgsqlDataSource database)
 {
     private const int BatchSize = 5_000;

@@ -48,8 +48,7 @@ internal sealed class BasketStore(NpgsqlDataSource database)
     /// <param name="largest">The maximum basket size. Larger baskets are skipped.</param>
     /// <param name="count">The maximum number of baskets.</param>
     /// <param name="cancellation">Cancels the operation.</param>
-    public async Task<IReadOnlyList<string[]>> ReadBasketsAsync(
-        int days, int largest, int count, CancellationToken cancellation)
+    public Task<List<string[]>> ReadBasketsAsync(int days, int largest, int count, CancellationToken cancellation)
     {
         const string Sql = """
             select products from baskets
@@ -58,8 +57,7 @@ internal sealed class BasketStore(NpgsqlDataSource database)
             limit @count
             """;
 
-        var rows = await database.QueryAsync<BasketRow>(Sql, new { days, largest, count }, cancellation);
-        return [.. rows.Select(row => row.Products)];
+        return database.QueryAsync<string[]>(Sql, new { days, largest, count }, cancellation);
     }
 
     /// <summary>Stores the counts of all pairs.</summary>
@@ -86,8 +84,7 @@ internal sealed class BasketStore(NpgsqlDataSource database)
             where newest_basket + recounts <> @known
             """;
 
-        var row = await database.QuerySingleOrDefaultAsync<CoPurchaseRow>(Sql, new { known }, cancellation);
-        return row is null ? null : (row.Revision, row.Model);
+        return await database.QueryAsync<(long, byte[])>(Sql, new { known }, cancellation) is [var row] ? row : null;
     }
 
     /// <summary>Deletes baskets that are too old to be counted, a few thousand rows at a time.</summary>
@@ -103,18 +100,6 @@ internal sealed class BasketStore(NpgsqlDataSource database)
             """;
 
         await database.ExecuteAsync(Sql, new { RetentionDays, BatchSize }, cancellation);
-    }
-
-    private sealed record BasketRow
-    {
-        public required string[] Products { get; init; }
-    }
-
-    private sealed record CoPurchaseRow
-    {
-        public required long Revision { get; init; }
-
-        public required byte[] Model { get; init; }
     }
 }
 

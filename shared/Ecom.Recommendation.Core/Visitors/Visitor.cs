@@ -25,4 +25,8 @@ internal static class Visitor
         customerId is not null ? Customer(customerId)
         : anonymousId is not null ? Anonymous(anonymousId)
         : null;
+
+    /// <summary>Returns the key of each ID that is provided, the customer's first.</summary>
+    public static IEnumerable<string> GetKeys(string? customerId, string? anonymousId) =>
+        new[] { From(customerId, null), From(null, anonymousId) }.OfType<string>();
 }
