@@ -15,7 +15,6 @@ using Ecom.Profiling.Destinations;
 using Ecom.Profiling.Disputes;
 using Ecom.Profiling.Events;
 using Ecom.Profiling.Merges;
-using Ecom.Profiling.Migrations;
 using Ecom.Profiling.Predictions;
 using Ecom.Profiling.Privacy;
 using Ecom.Profiling.Profiles;

@@ -9,7 +9,6 @@ using Ecom.Profiling.Audiences.Templates;
 using Ecom.Profiling.Conditions;
 using Ecom.Rules.Checking;
 using Ecom.Rules.Syntax;
-using Ecom.Shops;
 using Ecom.Shops.Cleaning;
 using Ecom.Storage.Audit;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -63,7 +62,7 @@ internal static class AudienceEndpoints
     private static async Task<Ok<IReadOnlyList<FieldResponse>>> GetAudienceFields(
         AudienceStore store, CancellationToken cancellation)
     {
-        var (traits, _) = await store.ReadFieldsAsync(cancellation);
+        var traits = await store.ReadTraitsAsync(cancellation);
         return TypedResults.Ok<IReadOnlyList<FieldResponse>>([
             .. new CustomerFields(traits).All.Concat(EventFunctions.Examples).Append(CustomerFields.ForInterest("Mugs"))
                 .Append(DependencyStore.CreateField("Best customers"))
@@ -82,7 +81,7 @@ internal static class AudienceEndpoints
         CancellationToken cancellation,
         bool countAll = false)
     {
-        var (traits, _) = await store.ReadFieldsAsync(cancellation);
+        var traits = await store.ReadTraitsAsync(cancellation);
         var others = await store.ReadGraphAsync(cancellation);
         var problems = request.Validate(traits, others, values.Currency, needsName: false, out var condition);
         if (condition is null)
@@ -111,7 +110,7 @@ internal static class AudienceEndpoints
         ClaimsPrincipal user,
         CancellationToken cancellation)
     {
-        var (traits, _) = await store.ReadFieldsAsync(cancellation);
+        var traits = await store.ReadTraitsAsync(cancellation);
         var others = await store.ReadGraphAsync(cancellation);
         var problems = request.Validate(traits, others, values.Currency, needsName: true, out var condition);
         if (condition is null)
@@ -158,7 +157,7 @@ internal static class AudienceEndpoints
             return NotFound();
         }
 
-        var (traits, _) = await store.ReadFieldsAsync(cancellation);
+        var traits = await store.ReadTraitsAsync(cancellation);
         var others = await store.ReadGraphAsync(cancellation);
         var problems = request.Validate(traits, others, values.Currency, needsName: true, out var condition);
         if (condition is null)
@@ -192,7 +191,7 @@ internal static class AudienceEndpoints
         int limit = 100,
         bool retired = false)
     {
-        if (ValidateLimit(limit) is { } problem)
+        if (Paging.Validate(limit, MaxLimit) is { Count: > 0 } problem)
         {
             return ApiErrors.Invalid(problem);
         }
@@ -276,10 +275,6 @@ internal static class AudienceEndpoints
 
         return notes;
     }
-
-    internal static FieldErrors? ValidateLimit(int limit) => limit is >= 1 and <= MaxLimit
-        ? null
-        : ("limit", $"Must be between 1 and {MaxLimit}.");
 
     internal static ProblemHttpResult NotFound() => ApiErrors.NotFound(
         "No such audience", "GET /v1/audiences lists the active ones.");

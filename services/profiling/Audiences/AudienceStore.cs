@@ -1,3 +1,4 @@
+using Dapper;
 using Ecom.Features;
 using Ecom.Profiling.Audiences.Campaigns;
 using Ecom.Profiling.Audiences.References;
@@ -28,31 +29,16 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
     public async Task<bool> TryAddAsync(Audience audience, int max, CancellationToken cancellation)
     {
         const string Sql = """
-            with added as (
-                insert into audiences (audience_id, name, purpose, condition, control_share, created_by, created_at)
-                select @AudienceId, @Name, @Purpose, @Condition, @ControlShare, @CreatedBy, @CreatedAt
-                where (select count(*) from audiences where retired_at is null) < @max
-                on conflict (name) where retired_at is null do nothing
-                returning 1
-            )
-            select exists (select from added)
+            insert into audiences (audience_id, name, purpose, condition, control_share, created_by, created_at)
+            select @AudienceId, @Name, @Purpose, @Condition, @ControlShare, @CreatedBy, @CreatedAt
+            where (select count(*) from audiences where retired_at is null) < @max
+            on conflict (name) where retired_at is null do nothing
             """;
 
+        var values = new DynamicParameters(audience);
+        values.AddDynamicParams(new { max });
         await using var connection = await database.OpenTransactionAsync(cancellation);
-        var isAdded = await connection.ExecuteScalarAsync<bool>(
-            Sql,
-            new
-            {
-                audience.AudienceId,
-                audience.Name,
-                audience.Purpose,
-                audience.Condition,
-                audience.ControlShare,
-                audience.CreatedBy,
-                audience.CreatedAt,
-                max,
-            },
-            cancellation);
+        var isAdded = await connection.ExecuteAsync(Sql, values, cancellation) > 0;
         if (isAdded)
         {
             await RecordChangeAsync(connection, null, audience, cancellation);
@@ -127,14 +113,9 @@ internal sealed class AudienceStore(NpgsqlDataSource database)
         }
     }
 
-    /// <summary>Returns the names of custom traits and the full hour up to which days are counted.</summary>
-    public async Task<(string[] Traits, DateTimeOffset Hour)> ReadFieldsAsync(CancellationToken cancellation)
-    {
-        await using var connection = await database.OpenConnectionAsync(cancellation);
-        await using var results = await connection.QueryMultipleAsync(
-            "select name from trait_names order by name; select hour from audience_clock", null, cancellation);
-        return ([.. await results.ReadAsync<string>()], await results.ReadSingleAsync<DateTime>());
-    }
+    /// <summary>Returns the names of custom traits.</summary>
+    public async Task<string[]> ReadTraitsAsync(CancellationToken cancellation) =>
+        [.. await database.QueryAsync<string>("select name from trait_names order by name", null, cancellation)];
 
     /// <summary>Returns those of the given segments that have no customers.</summary>
     public Task<List<string>> FindEmptySegmentsAsync(IEnumerable<string> names, CancellationToken cancellation)

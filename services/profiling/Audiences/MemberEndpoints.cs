@@ -44,7 +44,7 @@ internal static class MemberEndpoints
             CancellationToken cancellation,
             int limit = 100)
     {
-        if (ValidateLimit(limit) is { } problem)
+        if (Paging.Validate(limit, MaxLimit) is { Count: > 0 } problem)
         {
             return ApiErrors.Invalid(problem);
         }

@@ -30,7 +30,9 @@ internal static class BuyerReader
     public static async Task<Dictionary<string, Buyer>> ReadAsync(
         NpgsqlConnection connection, string[] ids, CancellationToken cancellation)
     {
-        var orders = await connection.QueryAsync<Order>(Orders, new { ids, Buyer.MaxOrders }, cancellation);
+        var orders = await connection.QueryAsync<
+            (string CustomerId, int? BirthYear, string? Gender, string[] Products, bool HasDiscount, bool HasRefund)>(
+            Orders, new { ids, Buyer.MaxOrders }, cancellation);
         var ordered = orders.SelectMany(order => order.Products).Distinct().ToArray();
         var rows = await connection.QueryAsync<(string Id, string Name, string[] Levels, long? Price)>(
             Products, new { ordered }, cancellation);
@@ -41,20 +43,5 @@ internal static class BuyerReader
                 order.HasDiscount,
                 order.HasRefund))
             .ToDictionary(own => own.Key.CustomerId, own => new Buyer([.. own], own.Key.BirthYear, own.Key.Gender));
-    }
-
-    private sealed record Order
-    {
-        public required string CustomerId { get; init; }
-
-        public int? BirthYear { get; init; }
-
-        public string? Gender { get; init; }
-
-        public required string[] Products { get; init; }
-
-        public bool HasDiscount { get; init; }
-
-        public bool HasRefund { get; init; }
     }
 }

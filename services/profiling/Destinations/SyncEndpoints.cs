@@ -113,7 +113,7 @@ internal sealed class SyncEndpoints(
         GetUnmatchedCustomers(
         Guid id, Guid syncId, [AsParameters] Paging paging, CancellationToken cancellation, int limit = 100)
     {
-        if (AudienceEndpoints.ValidateLimit(limit) is { } problem)
+        if (Paging.Validate(limit, AudienceEndpoints.MaxLimit) is { Count: > 0 } problem)
         {
             return ApiErrors.Invalid(problem);
         }

@@ -7,7 +7,6 @@ namespace Ecom.Profiling.Predictions;
 internal sealed class CurrentScoring(ScoredCustomerStore scored, ILogger<CurrentScoring> logger)
     : PollingCache("the lifetime models", TimeSpan.FromSeconds(1), logger)
 {
-    private readonly Lock _lock = new();
     private volatile Scoring? _last;
 
     public override IReadOnlyList<string> Tables => ["scorings"];
@@ -20,22 +19,14 @@ internal sealed class CurrentScoring(ScoredCustomerStore scored, ILogger<Current
     public FirstOrderModel FirstOrders => _last?.FirstOrderModel ?? FirstOrderModel.Prior;
 
     /// <summary>Replaces the cached models with those of a scoring run.</summary>
-    public void Update(Scoring scoring)
-    {
-        lock (_lock)
-        {
-            _last = scoring;
-        }
-    }
+    public void Update(Scoring scoring) => _last = scoring;
 
     protected override async Task RefreshAsync(CancellationToken cancellation)
     {
         var before = _last;
         var stored = await scored.ReadLastAsync(cancellation);
-        lock (_lock)
-        {
-            // A run that started during the read is newer.
-            _last = ReferenceEquals(_last, before) ? stored : _last;
-        }
+
+        // A run that started during the read is newer.
+        Interlocked.CompareExchange(ref _last, stored, before);
     }
 }

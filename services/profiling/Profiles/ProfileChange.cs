@@ -8,6 +8,12 @@ internal sealed record ProfileChange(CustomerProfile Before, CustomerProfile Aft
 {
     /// <summary>Whether the change is a live event that other services may react to.</summary>
     public bool IsLive => Cause.IsLive;
+
+    public bool HasLostSegment => Before.Segment is not null && After.Segment is null;
+
+    /// <summary>Whether the customer has a segment that is new, or comes from another segmentation.</summary>
+    public bool IsReassigned =>
+        After.Segment is not null && (Before.Segment, Before.SegmentVersion) != (After.Segment, After.SegmentVersion);
 }
 
 /// <summary>

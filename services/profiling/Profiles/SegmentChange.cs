@@ -7,8 +7,6 @@ namespace Ecom.Profiling.Profiles;
 /// <summary>Assigns segments to updated profiles and creates the messages to publish.</summary>
 internal static class SegmentChange
 {
-    private const int CustomersPerMessage = 100;
-
     /// <summary>
     /// Returns the profile with its segment under the current segmentation. A customer who has no orders, objects to
     /// profiling or is known for fraud gets no segment.
@@ -47,27 +45,11 @@ internal static class SegmentChange
     {
         // Services that copy segments must also learn of a removal that was not live.
         var live = changes
-            .Where(change => change.IsLive || change is { Before.Segment: not null, After.Segment: null })
+            .Where(change => change.IsLive || change.HasLostSegment)
             .SelectMany(change => ToMessages(change.Before, change.After, now));
-        var assigned = changes
-            .Where(change => !change.IsLive && change.After.Segment is not null
-                && (change.Before.Segment, change.Before.SegmentVersion)
-                    != (change.After.Segment, change.After.SegmentVersion))
-            .GroupBy(change => change.After.SegmentVersion!.Value)
-            .SelectMany(version => version.Chunk(CustomersPerMessage).Select(chunk => new SegmentsAssigned
-            {
-                Customers =
-                [
-                    .. chunk.Select(change => new AssignedSegment
-                    {
-                        CustomerId = change.After.CustomerId,
-                        Segment = change.After.Segment!,
-                    }),
-                ],
-                ModelVersion = version.Key,
-                AssignedAt = now,
-            }));
-        return live.Concat(assigned);
+        var assigned = changes.Where(change => !change.IsLive && change.IsReassigned).Select(change => change.After)
+            .Select(profile => (profile.CustomerId, profile.Segment!, profile.SegmentVersion!.Value));
+        return live.Concat(SegmentMessages.Create(assigned, now));
     }
 
     /// <summary>

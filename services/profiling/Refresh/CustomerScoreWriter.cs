@@ -89,11 +89,7 @@ internal sealed class CustomerScoreWriter(
     private async Task<int> ScorePageAsync(string[] ids, CancellationToken cancellation)
     {
         await using var connection = await database.OpenTransactionAsync(cancellation);
-        await using (var batch = new NpgsqlBatch(connection))
-        {
-            ErasureLock.Share(batch);
-            await batch.ExecuteNonQueryAsync(cancellation);
-        }
+        await ErasureLock.ShareAsync(connection, cancellation);
 
         // Read under the lock. A customer who is not erased by now is deleted after this commit.
         var erasedIds = await erased.FindAsync(connection, ids, cancellation);

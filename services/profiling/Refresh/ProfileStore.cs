@@ -153,19 +153,13 @@ internal sealed class ProfileStore(
             """;
         const string Leave = "delete from customer_segments where customer_id = any(@gone)";
 
-        var gone = changes.Where(change => change is { Before.Segment: not null, After.Segment: null })
-            .Select(change => change.After.CustomerId).ToArray();
+        var gone = changes.Where(change => change.HasLostSegment).Select(change => change.After.CustomerId).ToArray();
         if (gone.Length > 0)
         {
             await connection.ExecuteAsync(Leave, new { gone }, cancellation);
         }
 
-        var moved = changes
-            .Where(change => change.After.Segment is not null
-                && (change.Before.Segment, change.Before.SegmentVersion)
-                    != (change.After.Segment, change.After.SegmentVersion))
-            .Select(change => change.After)
-            .ToArray();
+        var moved = changes.Where(change => change.IsReassigned).Select(change => change.After).ToArray();
         if (moved.Length > 0)
         {
             await connection.ExecuteAsync(

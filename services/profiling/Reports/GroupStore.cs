@@ -1,3 +1,4 @@
+using Ecom.Profiling.Customers;
 using Ecom.Shops;
 using Ecom.Storage.Postgres;
 using Npgsql;
@@ -10,12 +11,6 @@ namespace Ecom.Profiling.Reports;
 internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvider clock)
 {
     private const int TimeoutSeconds = 120;
-
-    private const string NotOptedOut = """
-        not exists (
-            select from consents n
-            where n.customer_id = profiles.customer_id and n.purpose = 'profiling' and not n.granted)
-        """;
 
     /// <param name="by">
     /// One or more of <see cref="Grouping.Names"/>. Each one subdivides the groups of the previous one.
@@ -38,8 +33,8 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
             with own as (
                 select {string.Join(", ", groupings.Select((grouping, at) => $"{grouping.Sql} as g{at}"))},
                        orders, greatest(0, spent - refunded) as kept
-                from profiles left join customer_segments using (customer_id)
-                where {NotOptedOut}
+                from profiles p left join customer_segments using (customer_id)
+                where {CustomerListStore.NotOptedOut}
             )
             select array[{string.Join(", ", columns.Select(column => $"{column}::text"))}] as values,
                    count(*)::int as customers, (count(*) filter (where orders > 0))::int as buyers,
@@ -49,7 +44,7 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
             order by {string.Join(", ", order)}
             offset @skip limit @limit
             """;
-        var rows = await database.QueryAsync<GroupRow>(
+        var rows = await database.QueryAsync<(string?[] Values, int Customers, int Buyers, long Orders, long Spent)>(
             sql,
             new { skip, limit, now = clock.GetUtcNow(), zone = shop.TimeZone.Id },
             cancellation,
@@ -67,23 +62,9 @@ internal sealed class GroupStore(NpgsqlDataSource database, Shop shop, TimeProvi
     {
         const string Sql = $"""
             select unnest(percentile_disc(array[0.2, 0.4, 0.6, 0.8]) within group (order by spent - refunded))
-            from profiles
-            where spent > refunded and {NotOptedOut}
+            from profiles p where spent > refunded and {CustomerListStore.NotOptedOut}
             """;
 
         return await database.QueryAsync<long>(Sql, null, cancellation, timeoutSeconds: TimeoutSeconds);
-    }
-
-    private sealed record GroupRow
-    {
-        public required string?[] Values { get; init; }
-
-        public required int Customers { get; init; }
-
-        public required int Buyers { get; init; }
-
-        public required long Orders { get; init; }
-
-        public required long Spent { get; init; }
     }
 }

@@ -24,9 +24,6 @@ internal sealed record MinedRules
 /// <summary>Mines product and category rules from orders.</summary>
 internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
 {
-    // The maximum number of item sets. If there are more, the minimum support is raised.
-    private const int MaxItemSets = 200_000;
-
     // The maximum number of products in a rule, counting both sides.
     private const int MaxItemSetSize = 10;
 
@@ -116,7 +113,6 @@ internal sealed class RuleMiner(IOptions<ProfilingOptions> options)
         MinimumCount = minCount,
         MinimumConfidence = options.Value.MinimumConfidence,
         MaximumLength = MaxItemSetSize,
-        MaximumItemSets = MaxItemSets,
     };
 
     private int GetMinCount(int baskets) => Math.Max(

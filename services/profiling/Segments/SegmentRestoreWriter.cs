@@ -1,4 +1,3 @@
-using Ecom.Contracts.Profiles;
 using Ecom.Messaging;
 using Ecom.Storage.Postgres;
 using Ecom.Storage.Restores;
@@ -8,8 +7,6 @@ namespace Ecom.Profiling.Segments;
 /// <summary>Publishes every customer's segment after a restore, because a change may have been in RabbitMQ.</summary>
 internal sealed class SegmentRestoreWriter(Outbox outbox) : IRestoreStep
 {
-    private const int CustomersPerMessage = 100;
-
     public async Task RecoverAsync(Restore restore, CancellationToken cancellation)
     {
         const string Sql = """
@@ -21,14 +18,7 @@ internal sealed class SegmentRestoreWriter(Outbox outbox) : IRestoreStep
         while (await restore.Connection.QueryAsync<(string Id, string Segment, int Version)>(
             Sql, new { after }, cancellation) is [.., var last] page)
         {
-            var messages = page
-                .GroupBy(row => row.Version, row => new AssignedSegment { CustomerId = row.Id, Segment = row.Segment })
-                .SelectMany(version => version.Chunk(CustomersPerMessage), (version, customers) => new SegmentsAssigned
-                {
-                    Customers = customers,
-                    ModelVersion = version.Key,
-                    AssignedAt = restore.BackupAt,
-                });
+            var messages = SegmentMessages.Create(page, restore.BackupAt);
             await outbox.AddAsync(
                 restore.Connection, [.. messages.Select(one => new OutboxMessage(Guid.NewGuid(), one))], cancellation);
             after = last.Id;

@@ -114,7 +114,7 @@ internal static class CampaignEndpoints
         CancellationToken cancellation,
         int limit = 100)
     {
-        if (AudienceEndpoints.ValidateLimit(limit) is { } problem)
+        if (Paging.Validate(limit, AudienceEndpoints.MaxLimit) is { Count: > 0 } problem)
         {
             return ApiErrors.Invalid(problem);
         }
