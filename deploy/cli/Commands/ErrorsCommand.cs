@@ -154,11 +154,7 @@ internal static class ErrorsCommand
     }
 
     private static FailedFilter Filter(ParseResult parsed) => new(
-        parsed.GetValue(_service), GetOptional(parsed, _queue), GetOptional(parsed, _type));
-
-    // Not every subcommand has every option.
-    private static string? GetOptional(ParseResult parsed, Option<string?> option) =>
-        parsed.GetResult(option) is null ? null : parsed.GetValue(option);
+        parsed.GetValue(_service), parsed.GetValue(_queue), parsed.GetValue(_type));
 
     private static Argument<Guid[]> Ids() => new("id")
     {

@@ -34,13 +34,13 @@ internal static class TestCommand
         {
             all, filter, changed, unit, system, keep,
         };
-        command.Validators.Add(result =>
+        foreach (var other in new[] { all, unit })
         {
-            if (result.GetValue(system) && new[] { all, unit }.FirstOrDefault(result.GetValue) is { } other)
-            {
-                result.AddError($"{other.Name} cannot be combined with --system. Run one after the other.");
-            }
-        });
+            command.Validators.Refuse(
+                result => result.GetValue(system) && result.GetValue(other),
+                $"{other.Name} cannot be combined with --system. Run one after the other.");
+        }
+
         command.SetAction(async (parsed, cancellation) =>
         {
             InstalledPackage.RequireSources("test");

@@ -89,7 +89,7 @@ internal static class BenchCommand
         var batches = new Option<int[]>("--batches")
         {
             Description = "Several sizes of a request, one run each: 1,20,100.",
-            CustomParser = result => [.. result.Tokens.Single().Value.Split(',').Select(text =>
+            CustomParser = result => [.. result.Tokens.SelectMany(token => token.Value.Split(',')).Select(text =>
             {
                 if (!int.TryParse(text, out var size) || size is < 1 or > 500)
                 {

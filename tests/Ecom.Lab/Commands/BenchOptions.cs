@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ecom.Cli.Commands;
 
 namespace Ecom.Lab.Commands;
 
@@ -17,13 +18,9 @@ internal static class BenchOptions
             Description = $"{description} Default {value}.",
             DefaultValueFactory = _ => value,
         };
-        option.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is var given && (given < min || given > max))
-            {
-                result.AddError($"{name} must be {min} to {max}.");
-            }
-        });
+        option.Validators.Refuse(
+            result => result.GetValueOrDefault<int>() is var given && (given < min || given > max),
+            $"{name} must be {min} to {max}.");
         return option;
     }
 }

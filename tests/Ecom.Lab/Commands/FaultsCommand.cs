@@ -65,13 +65,9 @@ internal static class FaultsCommand
             _events, _rounds, _history, _imported, _replicas, _rate, _maxSeconds, _seed, _only, _inboxOff, _clean,
             _keep, _json,
         };
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(_clean) && result.GetValue(_keep))
-            {
-                result.AddError("--clean and --keep cannot be combined: both need the same folder.");
-            }
-        });
+        command.Validators.Refuse(
+            result => result.GetValue(_clean) && result.GetValue(_keep),
+            "--clean and --keep cannot be combined: both need the same folder.");
         command.SetAction((parsed, cancellation) =>
         {
             var options = new FaultOptions

@@ -161,13 +161,9 @@ internal static class ForecastCommand
     private static Option<int> Number(string name, int value, string description, int max = 10_000)
     {
         var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => value };
-        option.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is var given && (given < 1 || given > max))
-            {
-                result.AddError($"{name} must be 1 to {max:N0}.");
-            }
-        });
+        option.Validators.Refuse(
+            result => result.GetValueOrDefault<int>() is var given && (given < 1 || given > max),
+            $"{name} must be 1 to {max:N0}.");
         return option;
     }
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ecom.Algorithms.Numerics;
+using Ecom.Cli.Commands;
 using Ecom.Forecasting.Algorithms.Methods;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
@@ -24,13 +25,8 @@ internal static class InventoryCommand
             Description = "The number of final periods to replay.",
             DefaultValueFactory = _ => 12,
         };
-        horizon.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is < 1 or > MaxHorizon)
-            {
-                result.AddError($"--horizon must be 1 to {MaxHorizon}.");
-            }
-        });
+        horizon.Validators.Refuse(
+            result => result.GetValueOrDefault<int>() is < 1 or > MaxHorizon, $"--horizon must be 1 to {MaxHorizon}.");
         var columns = new PlannedOptions(null);
         var json = new Option<FileInfo?>("--json") { Description = "Also write the result to this file." };
         var command = new Command("inventory", "Replays past sales and reports the inventory cost: for slow "
