@@ -48,7 +48,7 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
             var started = Stopwatch.GetTimestamp();
             var declared = await _inspection.QueueDeclarePassiveAsync(queue, cancellation);
             isChannelUsable = true;
-            return new QueueState(queue, declared.MessageCount, declared.ConsumerCount)
+            return new QueueState(declared.MessageCount, declared.ConsumerCount)
             {
                 IsUnknown = declared is { MessageCount: 0, ConsumerCount: 0 }
                     && Stopwatch.GetElapsedTime(started) >= _countTimeout,
@@ -199,10 +199,9 @@ public sealed partial class Broker(IConfiguration configuration, ServiceIdentity
 }
 
 /// <summary>The state of a queue as reported by the broker.</summary>
-/// <param name="Queue">The name of the queue.</param>
 /// <param name="Messages">Messages ready to be delivered.</param>
 /// <param name="Consumers">Consumers attached.</param>
-public sealed record QueueState(string Queue, uint Messages, uint Consumers)
+public sealed record QueueState(uint Messages, uint Consumers)
 {
     /// <summary>Whether the counts may be zero only because the queue was too busy to respond.</summary>
     public bool IsUnknown { get; init; }

@@ -35,7 +35,9 @@ public sealed partial class GenerationCheckpoints(
     private const int MaxStep = 20;
 
     private readonly Stopwatch _sinceStep = Stopwatch.StartNew();
-    private Candidate? _pending;
+
+    // A position that becomes a checkpoint once the transactions that began before it have ended.
+    private (long Position, long Transaction)? _pending;
 
     /// <inheritdoc />
     public override IReadOnlyList<string> Tables =>
@@ -97,7 +99,8 @@ public sealed partial class GenerationCheckpoints(
         var saved = (await checkpoints.LoadAsync(key, reading)).Max(checkpoint => checkpoint?.Position ?? 0);
         var seconds = (int)Math.Clamp(_sinceStep.Elapsed.TotalSeconds, 1, MaxStep);
         _sinceStep.Restart();
-        var next = await database.QuerySingleAsync<Candidate>(Next, new { seconds }, cancellation);
+        var next = await database.QuerySingleAsync<(long Position, long Transaction, long OldestRunning)>(
+            Next, new { seconds }, cancellation);
         if (saved >= next.Position)
         {
             await generations.MarkLostAsync(cancellation);
@@ -105,12 +108,12 @@ public sealed partial class GenerationCheckpoints(
         }
         else if (_pending is not { } pending)
         {
-            _pending = next;
+            _pending = (next.Position, next.Transaction);
         }
         else if (pending.Transaction < next.OldestRunning && reading.IsSettled)
         {
             await checkpoints.TrySaveAsync(key, pending.Position, reading);
-            _pending = next;
+            _pending = (next.Position, next.Transaction);
         }
     }
 
@@ -120,16 +123,6 @@ public sealed partial class GenerationCheckpoints(
         Level = LogLevel.Error,
         Message = "Generation {Generation} is ahead of the restored database: replacing it")]
     private partial void LogAhead(int generation);
-
-    // A position that becomes a checkpoint once the transactions that began before it have ended.
-    private sealed record Candidate
-    {
-        public required long Position { get; init; }
-
-        public required long Transaction { get; init; }
-
-        public required long OldestRunning { get; init; }
-    }
 }
 
 /// <summary>The table whose rows carry the positions, and are replayed after a loss.</summary>

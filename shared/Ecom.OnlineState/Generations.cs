@@ -16,6 +16,8 @@ namespace Ecom.OnlineState;
 /// </remarks>
 public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
 {
+    private const string TakeLock = "select pg_advisory_xact_lock(hashtext('generations ' || current_schema()))";
+
     // Filling starts later than this after a generation is created, so every writer knows about it by then.
     private static readonly TimeSpan _staleAfter = TimeSpan.FromSeconds(3);
 
@@ -94,7 +96,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             on conflict do nothing
             """;
 
-        return ExecuteAsync(Sql, new { definitions, epoch }, cancellation);
+        return database.ExecuteAsync(Sql, new { definitions, epoch }, cancellation);
     }
 
     /// <summary>Starts a new generation, unless one is already building.</summary>
@@ -127,7 +129,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     }
 
     /// <summary>Abandons a building generation, so that its keys are deleted.</summary>
-    public Task AbandonAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
+    public Task AbandonAsync(int generation, CancellationToken cancellation) => database.ExecuteAsync(
         """
         update generations set state = 'retired', changed_at = now(), reached = null
         where generation = @generation and state = 'building'
@@ -136,7 +138,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         cancellation);
 
     /// <summary>Abandons a building generation and starts an empty one with the same settings.</summary>
-    public Task ReplaceAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
+    public Task ReplaceAsync(int generation, CancellationToken cancellation) => database.ExecuteAsync(
         """
         with old as (
             update generations set state = 'retired', changed_at = now(), reached = null
@@ -154,7 +156,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     /// </summary>
     public async Task MarkLostAsync(CancellationToken cancellation)
     {
-        await ExecuteAsync(
+        await database.ExecuteAsync(
             "update generations set lost_at = coalesce(lost_at, now()), epoch = null where state = 'active'",
             null,
             cancellation);
@@ -170,7 +172,8 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             where generation = @Number and state = 'active' and epoch = @Before
             """;
 
-        var changed = await ExecuteAsync(Sql, new { lost.Number, Before = lost.Epoch, epoch }, cancellation);
+        var changed = await database.ExecuteAsync(
+            Sql, new { lost.Number, Before = lost.Epoch, epoch }, cancellation);
         await RefreshAsync(cancellation);
         return changed == 1;
     }
@@ -182,7 +185,6 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     /// <returns>True if this call was the first to detect that the active generation is lost.</returns>
     public async Task<bool> ApplyEpochAsync(string epoch, CancellationToken cancellation)
     {
-        const string Lock = "select pg_advisory_xact_lock(hashtext('generations ' || current_schema()))";
         const string Lose = """
             update generations set lost_at = now()
             where state = 'active' and lost_at is null and epoch is distinct from @epoch
@@ -205,8 +207,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             return false;
         }
 
-        await using var connection = await database.OpenTransactionAsync(cancellation);
-        await connection.ExecuteAsync(Lock, null, cancellation);
+        await using var connection = await database.OpenTransactionAsync(cancellation, firstStatement: TakeLock);
         var lost = await connection.ExecuteAsync(Lose, new { epoch }, cancellation);
         if (await connection.QueryAsync<string?>(BuildingEpoch, null, cancellation) is [var earlier])
         {
@@ -230,7 +231,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
             where generation = @Number and state = 'building' and epoch = @Epoch
             """;
 
-        return await ExecuteAsync(
+        return await database.ExecuteAsync(
             Sql,
             new { building.Number, building.Epoch, progress.Done, progress.Expected, progress.Reached },
             cancellation) == 1;
@@ -238,7 +239,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
 
     /// <summary>Records the result of a comparison with the previous generation.</summary>
     public Task RecordComparisonAsync(int generation, int compared, int differing, CancellationToken cancellation) =>
-        ExecuteAsync(
+        database.ExecuteAsync(
             "update generations set compared = @compared, differing = @differing where generation = @generation",
             new { generation, compared, differing },
             cancellation);
@@ -247,15 +248,13 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     /// <returns>False, with nothing changed, if Redis lost the generation's data.</returns>
     public async Task<bool> ActivateAsync(Generation building, CancellationToken cancellation)
     {
-        const string Lock = "select pg_advisory_xact_lock(hashtext('generations ' || current_schema()))";
         const string Retire = "update generations set state = 'retired', changed_at = now() where state = 'active'";
         const string Activate = """
             update generations set state = 'active', changed_at = now(), reached = null
             where generation = @Number and state = 'building' and epoch = @Epoch
             """;
 
-        await using var connection = await database.OpenTransactionAsync(cancellation);
-        await connection.ExecuteAsync(Lock, null, cancellation);
+        await using var connection = await database.OpenTransactionAsync(cancellation, firstStatement: TakeLock);
         await connection.ExecuteAsync(Retire, null, cancellation);
         var activated = await connection.ExecuteAsync(Activate, new { building.Number, building.Epoch }, cancellation);
         if (activated != 1)
@@ -269,7 +268,7 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
     }
 
     /// <summary>Records that the keys of a retired generation have been deleted.</summary>
-    public Task MarkDroppedAsync(int generation, CancellationToken cancellation) => ExecuteAsync(
+    public Task MarkDroppedAsync(int generation, CancellationToken cancellation) => database.ExecuteAsync(
         """
         update generations set state = 'dropped', changed_at = now()
         where generation = @generation and state = 'retired'
@@ -284,11 +283,6 @@ public sealed class Generations(NpgsqlDataSource database, TimeProvider clock)
         {
             _view = Current with { Active = Active with { LostAt = Active.LostAt ?? clock.GetUtcNow() } };
         }
-    }
-
-    private async Task<int> ExecuteAsync(string sql, object? parameters, CancellationToken cancellation)
-    {
-        return await database.ExecuteAsync(sql, parameters, cancellation);
     }
 
     private sealed record View(

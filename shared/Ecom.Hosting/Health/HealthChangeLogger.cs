@@ -4,11 +4,11 @@ using Microsoft.Extensions.Logging;
 namespace Ecom.Hosting.Health;
 
 /// <summary>Logs each change of a health check's status once, regardless of how often health is requested.</summary>
-internal sealed partial class HealthChangeLogger(ILogger<HealthChangeLogger> logger) : IHealthCheckPublisher
+internal sealed partial class HealthChangeLogger(ILogger<HealthChangeLogger> logger)
 {
     private readonly Dictionary<string, (HealthStatus Status, bool IsCertificate)> _known = [];
 
-    public Task PublishAsync(HealthReport report, CancellationToken cancellationToken)
+    public void LogChanges(HealthReport report)
     {
         foreach (var (name, check) in report.Entries)
         {
@@ -29,8 +29,6 @@ internal sealed partial class HealthChangeLogger(ILogger<HealthChangeLogger> log
                 LogStatusChanged(name, check.Status, check.Description ?? check.Exception?.Message);
             }
         }
-
-        return Task.CompletedTask;
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Check {Check} is {Status}: {Reason}")]

@@ -20,7 +20,7 @@ internal static class HealthEndpoints
     public static void AddHealth(this WebApplicationBuilder builder)
     {
         builder.Services.AddHealthChecks().AddCheck<JobCheck>("jobs", tags: ["ready"]);
-        builder.Services.AddSingleton<HealthChangeLogger>().AddSingleton<HealthMetrics>().AddHostedService<HealthJob>();
+        builder.Services.AddSingleton<HealthChangeLogger>().AddHostedService<HealthJob>();
         builder.Services.PostConfigure<HealthCheckServiceOptions>(options =>
         {
             // A report that takes 30 seconds is not published, so a hanging check would leave the metrics healthy.

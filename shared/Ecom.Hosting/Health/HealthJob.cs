@@ -12,7 +12,6 @@ namespace Ecom.Hosting.Health;
 internal sealed class HealthJob(
     HealthCheckService health,
     HealthChangeLogger changes,
-    HealthMetrics metrics,
     IOptions<HealthCheckPublisherOptions> options) : Job(options.Value.Period)
 {
     protected override TimeSpan IdleInterval => TimeSpan.FromMinutes(2);
@@ -29,7 +28,7 @@ internal sealed class HealthJob(
     {
         var report = await health.CheckHealthAsync(options.Value.Predicate, cancellation)
             .WaitAsync(options.Value.Timeout, cancellation);
-        await changes.PublishAsync(report, cancellation);
-        await metrics.PublishAsync(report, cancellation);
+        changes.LogChanges(report);
+        HealthMetrics.Record(report);
     }
 }

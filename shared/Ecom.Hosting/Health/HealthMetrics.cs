@@ -4,7 +4,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Ecom.Hosting.Health;
 
 /// <summary>Records the results of the periodic health checks, so that a scrape runs no check itself.</summary>
-internal sealed class HealthMetrics : IHealthCheckPublisher
+internal static class HealthMetrics
 {
     private static readonly Meter _meter = new("Ecom.Health");
 
@@ -13,7 +13,7 @@ internal sealed class HealthMetrics : IHealthCheckPublisher
         "{status}",
         "The result of a health check: 1 is healthy, 0.5 degraded and 0 unhealthy. Attributes: `ecom.check`.");
 
-    public Task PublishAsync(HealthReport report, CancellationToken cancellationToken)
+    public static void Record(HealthReport report)
     {
         foreach (var (name, check) in report.Entries)
         {
@@ -21,7 +21,5 @@ internal sealed class HealthMetrics : IHealthCheckPublisher
                 check.Status switch { HealthStatus.Healthy => 1, HealthStatus.Degraded => 0.5, _ => 0 },
                 new KeyValuePair<string, object?>("ecom.check", name));
         }
-
-        return Task.CompletedTask;
     }
 }

@@ -17,7 +17,6 @@ public sealed class NdjsonResult<T>(IAsyncEnumerable<T> rows) : IResult
     /// <summary>Writes the rows. The connection is aborted if reading them fails midway.</summary>
     public async Task ExecuteAsync(HttpContext httpContext)
     {
-        ArgumentNullException.ThrowIfNull(httpContext);
         var options = httpContext.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
         var writer = httpContext.Response.BodyWriter;
         httpContext.Response.ContentType = "application/x-ndjson";

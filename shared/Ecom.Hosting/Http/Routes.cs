@@ -16,36 +16,30 @@ namespace Ecom;
 /// </remarks>
 public static class Routes
 {
-    private static readonly string[] _get = [HttpMethods.Get];
-    private static readonly string[] _post = [HttpMethods.Post];
-    private static readonly string[] _put = [HttpMethods.Put];
-    private static readonly string[] _patch = [HttpMethods.Patch];
-    private static readonly string[] _delete = [HttpMethods.Delete];
-
     /// <summary>Maps GET requests for a pattern.</summary>
     public static RouteHandlerBuilder MapGet(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
-        routes.MapMethods(pattern, _get, handler);
+        routes.MapMethods(pattern, [HttpMethods.Get], handler);
 
     /// <summary>Maps POST requests for a pattern.</summary>
     public static RouteHandlerBuilder MapPost(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
-        routes.MapMethods(pattern, _post, handler);
+        routes.MapMethods(pattern, [HttpMethods.Post], handler);
 
     /// <summary>Maps PUT requests for a pattern.</summary>
     public static RouteHandlerBuilder MapPut(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
-        routes.MapMethods(pattern, _put, handler);
+        routes.MapMethods(pattern, [HttpMethods.Put], handler);
 
     /// <summary>Maps PATCH requests for a pattern.</summary>
     public static RouteHandlerBuilder MapPatch(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
-        routes.MapMethods(pattern, _patch, handler);
+        routes.MapMethods(pattern, [HttpMethods.Patch], handler);
 
     /// <summary>Maps DELETE requests for a pattern.</summary>
     public static RouteHandlerBuilder MapDelete(
         this IEndpointRouteBuilder routes, [StringSyntax("Route")] string pattern, Delegate handler) =>
-        routes.MapMethods(pattern, _delete, handler);
+        routes.MapMethods(pattern, [HttpMethods.Delete], handler);
 
     /// <summary>Maps requests with the given HTTP methods for a pattern.</summary>
     public static RouteHandlerBuilder MapMethods(

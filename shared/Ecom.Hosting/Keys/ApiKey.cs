@@ -47,7 +47,7 @@ public sealed record ApiKey
         yield return new Claim(ClaimTypes.Name, Client);
         foreach (var scope in Scopes)
         {
-            yield return new Claim(ApiKeyHandler.ScopeClaim, scope);
+            yield return new Claim(Keys.Scopes.ClaimType, scope);
         }
 
         if (IsServiceKey)

@@ -16,10 +16,10 @@ internal static class ApiKeyExtensions
 
         // AddAuthentication would also load the data protection key ring, which only cookies need.
         builder.Services.AddWebEncoders()
-            .AddAuthenticationCore(options => options.DefaultScheme = ApiKeyHandler.SchemeName);
+            .AddAuthenticationCore(options => options.DefaultScheme = ApiKeys.Scheme);
         new AuthenticationBuilder(builder.Services)
             .AddScheme<AuthenticationSchemeOptions, ApiKeyHandler>(
-                ApiKeyHandler.SchemeName, scheme => scheme.ForwardDefaultSelector = ConsoleTokens.SelectScheme)
+                ApiKeys.Scheme, scheme => scheme.ForwardDefaultSelector = ConsoleTokens.SelectScheme)
             .AddConsoleTokens();
         builder.Services.AddAuthorizationBuilder()
             .SetFallbackPolicy(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build());

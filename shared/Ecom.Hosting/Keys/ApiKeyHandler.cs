@@ -18,8 +18,6 @@ internal sealed class ApiKeyHandler(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder, ApiKeys keys)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
 {
-    public const string SchemeName = ApiKeys.Scheme;
-    public const string ScopeClaim = Scopes.ClaimType;
     public const string RateClaim = "rate";
     public const string VisitorRateClaim = "visitor-rate";
 
@@ -44,7 +42,7 @@ internal sealed class ApiKeyHandler(
             return Task.FromResult(AuthenticateResult.Fail("Pages of this origin may not use the key."));
         }
 
-        return Task.FromResult(AuthenticateResult.Success(new AuthenticationTicket(key.Principal, SchemeName)));
+        return Task.FromResult(AuthenticateResult.Success(new AuthenticationTicket(key.Principal, ApiKeys.Scheme)));
     }
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
@@ -96,13 +94,8 @@ internal sealed class ApiKeyHandler(
     private static string? ParseBasicUserName(string parameter)
     {
         var buffer = new byte[parameter.Length];
-        if (!Convert.TryFromBase64String(parameter, buffer, out var length))
-        {
-            return null;
-        }
-
-        var pair = Encoding.UTF8.GetString(buffer, 0, length);
-        var colon = pair.IndexOf(':', StringComparison.Ordinal);
-        return colon < 0 ? pair : pair[..colon];
+        return Convert.TryFromBase64String(parameter, buffer, out var length)
+            ? Encoding.UTF8.GetString(buffer, 0, length).Split(':', 2)[0]
+            : null;
     }
 }

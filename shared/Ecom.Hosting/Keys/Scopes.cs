@@ -87,11 +87,8 @@ public static class Scopes
     ];
 
     /// <summary>Returns whether the caller has the scope or admin.</summary>
-    public static bool HasScope(this ClaimsPrincipal caller, string scope)
-    {
-        ArgumentNullException.ThrowIfNull(caller);
-        return caller.HasClaim(ClaimType, scope) || caller.HasClaim(ClaimType, Admin);
-    }
+    public static bool HasScope(this ClaimsPrincipal caller, string scope) =>
+        caller.HasClaim(ClaimType, scope) || caller.HasClaim(ClaimType, Admin);
 
     /// <summary>Returns whether the caller may learn who individual customers are. The broad scopes may.</summary>
     public static bool MayReadCustomers(this ClaimsPrincipal caller) =>
@@ -117,7 +114,7 @@ public static class Scopes
         where TBuilder : IEndpointConventionBuilder =>
         endpoint.RequireAuthorization(policy => policy
             .RequireAuthenticatedUser()
-            .RequireClaim(ApiKeyHandler.ScopeClaim, [.. scopes, Admin]));
+            .RequireClaim(ClaimType, [.. scopes, Admin]));
 
     /// <summary>Returns the scopes that grant access to an endpoint, given its metadata.</summary>
     public static string[] GetRequired(IEnumerable<object> metadata) =>

@@ -20,8 +20,6 @@ public static class GroupSpan
     /// <returns>The span, to be disposed when the work is done; null if there is nothing to link.</returns>
     public static Activity? Start<T>(IReadOnlyList<T> members, Func<T, Activity?> getSpan)
     {
-        ArgumentNullException.ThrowIfNull(members);
-        ArgumentNullException.ThrowIfNull(getSpan);
         Activity? first = null;
         HashSet<Activity>? others = null;
         for (var at = 0; at < members.Count && others is not { Count: MaxLinks }; at++)

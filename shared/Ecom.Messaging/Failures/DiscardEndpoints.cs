@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using Ecom.Api.Messaging;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.OpenApi;
@@ -25,7 +26,7 @@ internal static class DiscardEndpoints
     private static async Task<Results<Ok<ErrorItem>, ProblemHttpResult>> DiscardError(
         Guid id,
         ErrorDiscard discard,
-        HttpContext context,
+        ClaimsPrincipal caller,
         ParkedMessages parked,
         ParkedCounts counts,
         CancellationToken cancellation)
@@ -35,7 +36,7 @@ internal static class DiscardEndpoints
             return problem;
         }
 
-        var discarded = await parked.DiscardAsync(id, ErrorEndpoints.Client(context), discard.Reason!, cancellation);
+        var discarded = await parked.DiscardAsync(id, ApiErrors.GetCallerName(caller), discard.Reason!, cancellation);
         await counts.ReloadAsync(cancellation);
         if (await parked.FindAsync(id, cancellation) is not { } row)
         {
@@ -51,7 +52,7 @@ internal static class DiscardEndpoints
 
     private static async Task<Results<Ok<HandledErrors>, ProblemHttpResult>> DiscardErrors(
         ErrorDiscard discard,
-        HttpContext context,
+        ClaimsPrincipal caller,
         ParkedMessages parked,
         ParkedCounts counts,
         CancellationToken cancellation)
@@ -69,7 +70,7 @@ internal static class DiscardEndpoints
         }
 
         var discarded = await parked.DiscardAsync(
-            filter, ErrorEndpoints.Limit(discard), ErrorEndpoints.Client(context), discard.Reason!, cancellation);
+            filter, ErrorEndpoints.Limit(discard), ApiErrors.GetCallerName(caller), discard.Reason!, cancellation);
         await counts.ReloadAsync(cancellation);
         return await ErrorEndpoints.CountRemainingAsync(discarded, filter, parked, cancellation);
     }

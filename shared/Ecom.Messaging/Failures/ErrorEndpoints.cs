@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Claims;
 using Ecom.Api.Messaging;
 using Ecom.Hosting.Http;
 using Ecom.Hosting.Keys;
@@ -85,11 +86,11 @@ internal static class ErrorEndpoints
             : NotFound();
 
     private static async Task<Results<Ok<ErrorItem>, ProblemHttpResult>> ReplayError(
-        Guid id, HttpContext context, Replay replay, ParkedMessages parked, CancellationToken cancellation)
+        Guid id, ClaimsPrincipal caller, Replay replay, ParkedMessages parked, CancellationToken cancellation)
     {
         try
         {
-            return await replay.OneAsync(id, Client(context), cancellation)
+            return await replay.OneAsync(id, ApiErrors.GetCallerName(caller), cancellation)
                 && await parked.FindAsync(id, cancellation) is { } row
                     ? TypedResults.Ok(ErrorResponses.ToItem(row))
                     : NotFound();
@@ -101,7 +102,7 @@ internal static class ErrorEndpoints
     }
 
     private static async Task<Results<Ok<HandledErrors>, ProblemHttpResult>> ReplayErrors(
-        HttpContext context,
+        ClaimsPrincipal caller,
         Replay replay,
         ParkedMessages parked,
         CancellationToken cancellation,
@@ -111,7 +112,7 @@ internal static class ErrorEndpoints
         try
         {
             var replayed = await replay.ManyAsync(
-                filter, Limit(selection), Client(context), cancellation);
+                filter, Limit(selection), ApiErrors.GetCallerName(caller), cancellation);
             return await CountRemainingAsync(replayed, filter, parked, cancellation);
         }
         catch (Exception error) when (error is RabbitMQClientException or BrokerUnreachableException)
@@ -130,9 +131,6 @@ internal static class ErrorEndpoints
     public static int Limit(ErrorSelection? selection) => Math.Clamp(selection?.Limit ?? MaxBatchSize, 1, MaxBatchSize);
 
     private static string? NullIfBlank(string? text) => string.IsNullOrWhiteSpace(text) ? null : text;
-
-    public static string Client(HttpContext context) =>
-        context.User.Identity?.Name ?? throw new InvalidOperationException("The endpoint must require a key.");
 
     public static ProblemHttpResult NotFound() => ApiErrors.NotFound(
         "No such message",

@@ -23,10 +23,10 @@ internal static class FailedDelivery
         string service, IReadOnlyBasicProperties properties, byte[] body, DateTimeOffset now)
     {
         var envelope = ReadEnvelope(body);
-        var messageId = properties.MessageId ?? envelope.MessageId;
+        var messageId = WithoutNull(properties.MessageId ?? envelope.MessageId);
         var lastFailedAt = FailureHeaders.Time(properties, FailureHeaders.LastFailedAt) ?? now;
-        var faultType = FailureHeaders.Text(properties, FailureHeaders.FaultType);
-        return Sanitize(new ParkedMessage
+        var faultType = WithoutNull(FailureHeaders.Text(properties, FailureHeaders.FaultType));
+        return new ParkedMessage
         {
             Id = Guid.CreateVersion7(now),
             Queue = envelope.MessageType?.Split('.')[^1] is { Length: > 0 and < MaxTypeLength } type
@@ -34,20 +34,20 @@ internal static class FailedDelivery
                 : QueueNames.GetLive(service),
             MessageKey = messageId ?? Convert.ToHexStringLower(SHA256.HashData(body)),
             MessageId = messageId,
-            CorrelationId = properties.CorrelationId,
-            MessageType = envelope.MessageType,
-            ContentType = properties.ContentType,
+            CorrelationId = WithoutNull(properties.CorrelationId),
+            MessageType = WithoutNull(envelope.MessageType),
+            ContentType = WithoutNull(properties.ContentType),
             Headers = WriteHeaders(properties),
             Body = body,
             FaultType = faultType ?? "DeliveryLimit",
-            FaultMessage = FailureHeaders.Text(properties, FailureHeaders.FaultMessage)
+            FaultMessage = WithoutNull(FailureHeaders.Text(properties, FailureHeaders.FaultMessage))
                 ?? "The broker gave up: the consumer died, or lost its connection, each time it had the message.",
-            FaultStack = FailureHeaders.Text(properties, FailureHeaders.FaultStack),
+            FaultStack = WithoutNull(FailureHeaders.Text(properties, FailureHeaders.FaultStack)),
             Attempts = FailureHeaders.CountAttempts(properties) + (faultType is null ? 1 : 0),
             FirstFailedAt = FailureHeaders.Time(properties, FailureHeaders.FirstFailedAt) ?? lastFailedAt,
             LastFailedAt = lastFailedAt,
             TraceId = ParseTraceId(FailureHeaders.Text(properties, "traceparent")),
-        });
+        };
     }
 
     /// <summary>Creates the properties for republishing a parked message with its original id and headers.</summary>
@@ -69,18 +69,6 @@ internal static class FailedDelivery
                 : WithoutNull(FailureHeaders.Text(header.Value))));
 
     // PostgreSQL rejects NUL in text, and a message that cannot be stored would be redelivered forever.
-    private static ParkedMessage Sanitize(ParkedMessage message) => message with
-    {
-        MessageKey = WithoutNull(message.MessageKey),
-        MessageId = WithoutNull(message.MessageId),
-        CorrelationId = WithoutNull(message.CorrelationId),
-        MessageType = WithoutNull(message.MessageType),
-        ContentType = WithoutNull(message.ContentType),
-        FaultType = WithoutNull(message.FaultType),
-        FaultMessage = WithoutNull(message.FaultMessage),
-        FaultStack = WithoutNull(message.FaultStack),
-    };
-
     [return: NotNullIfNotNull(nameof(text))]
     private static string? WithoutNull(string? text) => text?.Replace('\0', '\uFFFD');
 

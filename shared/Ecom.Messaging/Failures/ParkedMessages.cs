@@ -11,6 +11,11 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
     // The batch size for replays. Rows stay locked while they are published, and a crash duplicates at most one batch.
     private const int BatchSize = 50;
 
+    private const string IsSelected = """
+        (@Queue::text is null or queue = @Queue)
+        and (@Type::text is null or message_type = @Type or message_type like '%.' || @Type)
+        """;
+
     /// <summary>Stores a message. If it is already parked, its row is updated with the latest failure.</summary>
     public async Task AddAsync(ParkedMessage message, CancellationToken cancellation)
     {
@@ -38,14 +43,12 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
     public async Task<IReadOnlyList<ParkedMessage>> ListAsync(
         ParkedFilter filter, long? before, int limit, CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Sql = $$"""
             select position, id, queue, message_key, message_id, correlation_id, message_type, content_type,
                 '{}' as headers, ''::bytea as body, fault_type, fault_message, null as fault_stack, attempts,
                 first_failed_at, last_failed_at, trace_id, state, handled_at, handled_by, handled_reason
             from parked_messages
-            where (@Queue::text is null or queue = @Queue)
-                and (@Type::text is null or message_type = @Type or message_type like '%.' || @Type)
-                and (@State::text is null or state = @State)
+            where {{IsSelected}} and (@State::text is null or state = @State)
                 and (@before::bigint is null or position < @before)
             order by position desc
             limit @limit
@@ -58,12 +61,10 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
     /// <summary>Counts messages by queue and exception type, most frequent first.</summary>
     public async Task<IReadOnlyList<ParkedCount>> CountAsync(ParkedFilter filter, CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Sql = $"""
             select queue, fault_type as fault, count(*) as messages
             from parked_messages
-            where (@Queue::text is null or queue = @Queue)
-                and (@Type::text is null or message_type = @Type or message_type like '%.' || @Type)
-                and (@State::text is null or state = @State)
+            where {IsSelected} and (@State::text is null or state = @State)
             group by queue, fault_type
             order by count(*) desc, queue, fault_type
             """;
@@ -113,11 +114,9 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
         Func<ParkedMessage, Task> publish,
         CancellationToken cancellation)
     {
-        const string Claim = """
+        const string Claim = $"""
             select * from parked_messages
-            where state = 'parked' and position <= @newest
-                and (@Queue::text is null or queue = @Queue)
-                and (@Type::text is null or message_type = @Type or message_type like '%.' || @Type)
+            where state = 'parked' and position <= @newest and {IsSelected}
             order by position
             limit @max
             for update skip locked
@@ -177,14 +176,12 @@ internal sealed class ParkedMessages(NpgsqlDataSource database, TimeProvider clo
     public async Task<int> DiscardAsync(
         ParkedFilter filter, int limit, string by, string reason, CancellationToken cancellation)
     {
-        const string Sql = """
+        const string Sql = $"""
             update parked_messages
             set state = 'discarded', handled_at = @now, handled_by = @by, handled_reason = @reason
             where position = any(array(
                 select position from parked_messages
-                where state = 'parked'
-                    and (@Queue::text is null or queue = @Queue)
-                    and (@Type::text is null or message_type = @Type or message_type like '%.' || @Type)
+                where state = 'parked' and {IsSelected}
                 order by position
                 limit @limit
                 for update skip locked))

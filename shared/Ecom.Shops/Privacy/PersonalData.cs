@@ -168,7 +168,6 @@ public sealed class PersonalData(byte[] key)
     /// <param name="detail">A text without colons that <see cref="Derive"/> returns for the token.</param>
     public string Seal(HashedValue value, string? detail = null)
     {
-        ArgumentNullException.ThrowIfNull(value);
         var content = $"{value.Hash}:{value.Derived?.Replace(':', '.')}{(detail is null ? "" : ":")}{detail}";
         return $"{SealMark}{content}:{Hash(PersonalKind.Seal, content)}";
     }
@@ -179,7 +178,6 @@ public sealed class PersonalData(byte[] key)
     /// <remarks>Other numbers rarely pass this check (ISO/IEC 7812-1).</remarks>
     public static bool IsCardNumber(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         int[] digits = [.. text.Where(char.IsAsciiDigit).Select(digit => digit - '0').Reverse()];
         var isNumber = text.All(character => char.IsAsciiDigit(character) || character is ' ' or '-');
         var luhnTerms = digits.Select((digit, i) => i % 2 == 0 ? digit : (digit * 2 / 10) + (digit * 2 % 10));
@@ -189,12 +187,9 @@ public sealed class PersonalData(byte[] key)
     /// <summary>
     /// Returns whether a text is a loopback or unspecified address, such as 127.0.0.1, 0.0.0.0 or ::1.
     /// </summary>
-    public static bool IsLocalAddress(string text)
-    {
-        ArgumentNullException.ThrowIfNull(text);
-        return ParseAddress(text) is { } address && (IPAddress.IsLoopback(address)
+    public static bool IsLocalAddress(string text) =>
+        ParseAddress(text) is { } address && (IPAddress.IsLoopback(address)
             || address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any));
-    }
 
     /// <summary>Returns whether a text is an address of a private network, as a proxy or container has.</summary>
     public static bool IsPrivateAddress(string? text) => text is not null && ParseAddress(text) is { } address
@@ -203,7 +198,6 @@ public sealed class PersonalData(byte[] key)
     /// <summary>Returns whether a text is a masked card number, such as "**** 1111" or "411111xxxxxx1111".</summary>
     public static bool IsMaskedCard(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var digits = text.Count(char.IsAsciiDigit);
         var masks = text.Count(character => character is '*' or 'x' or 'X' or '\u2022');
         return masks >= 4 && digits is >= 2 and <= 10

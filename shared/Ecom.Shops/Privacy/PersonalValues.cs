@@ -28,16 +28,16 @@ public static partial class PersonalValues
     /// <param name="hashed">The hash; null if the value cannot be read.</param>
     public static bool IsHashed(string name, string? clean, PersonalData personal, out HashedValue? hashed)
     {
-        var isPersonal = true;
-        hashed = name.ToUpperInvariant() switch
+        (var isPersonal, hashed) = name.ToUpperInvariant() switch
         {
-            "EMAIL" => personal.Email(clean),
-            "PHONE" or "PHONE_NUMBER" or "PHONENUMBER" or "TELEPHONE" => personal.Opaque(PersonalKind.Phone, clean),
-            "IP" or "IP_ADDRESS" or "IPADDRESS" or "CLIENT_IP" or "CLIENTIP" => personal.Ip(clean),
-            "CARD_NUMBER" or "CARDNUMBER" => personal.CardNumber(clean),
-            "CARD_FINGERPRINT" => personal.Card(clean),
-            "BILLING_ADDRESS" or "SHIPPING_ADDRESS" => personal.Address(clean),
-            _ => NotPersonal(out isPersonal),
+            "EMAIL" => (true, personal.Email(clean)),
+            "PHONE" or "PHONE_NUMBER" or "PHONENUMBER" or "TELEPHONE" =>
+                (true, personal.Opaque(PersonalKind.Phone, clean)),
+            "IP" or "IP_ADDRESS" or "IPADDRESS" or "CLIENT_IP" or "CLIENTIP" => (true, personal.Ip(clean)),
+            "CARD_NUMBER" or "CARDNUMBER" => (true, personal.CardNumber(clean)),
+            "CARD_FINGERPRINT" => (true, personal.Card(clean)),
+            "BILLING_ADDRESS" or "SHIPPING_ADDRESS" => (true, personal.Address(clean)),
+            _ => (false, null),
         };
         return isPersonal;
     }
@@ -68,12 +68,6 @@ public static partial class PersonalValues
     private static bool IsCard(string text, PersonalData personal) =>
         text.Length >= MinCardDigits && text.Count(char.IsAsciiDigit) >= MinCardDigits
         && PersonalData.IsCardNumber(text) && personal.CardNumber(text)?.Derived is not null;
-
-    private static HashedValue? NotPersonal(out bool isPersonal)
-    {
-        isPersonal = false;
-        return null;
-    }
 
     [GeneratedRegex(@"[^\s@<>(),;:""]+@[^\s@<>(),;:""]+\.[^\s@<>(),;:"".]+", RegexOptions.CultureInvariant)]
     private static partial Regex Email();

@@ -157,24 +157,19 @@ public sealed class ErasedIds(IOptions<PrivacyOptions> options)
 }
 
 /// <summary>A pending lookup of which ids were erased.</summary>
-public sealed class ErasedLookup
+public sealed class ErasedLookup(string[] ids)
 {
-    private readonly string[] _ids;
-
-    internal ErasedLookup(string[] ids) => _ids = ids;
-
     /// <summary>Whether there are no ids to look up.</summary>
-    internal bool IsEmpty => _ids.Length == 0;
+    internal bool IsEmpty => ids.Length == 0;
 
     /// <summary>Reads the lookup's result set without advancing to the next one.</summary>
     public async Task<ErasedSet> ReadAsync(NpgsqlDataReader reader, CancellationToken cancellation)
     {
-        ArgumentNullException.ThrowIfNull(reader);
         var erased = new HashSet<string>();
         var periods = new List<(string, DateTimeOffset, DateTimeOffset)>();
         while (await reader.ReadAsync(cancellation))
         {
-            var id = _ids[reader.GetInt32(0) - 1];
+            var id = ids[reader.GetInt32(0) - 1];
             if (reader.IsDBNull(1))
             {
                 erased.Add(id);

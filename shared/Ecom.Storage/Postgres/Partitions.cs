@@ -80,7 +80,8 @@ public static class Partitions
 
         var prefix = parent + "_";
         await using var connection = await database.OpenConnectionAsync(cancellation);
-        var tables = await connection.QueryAsync<Table>(Sql, new { Prefix = prefix }, cancellation);
+        var tables = await connection.QueryAsync<(string Name, bool IsAttached, bool IsDetaching)>(
+            Sql, new { Prefix = prefix }, cancellation);
         var due = tables.Where(table => isDue(table.Name[prefix.Length..])).ToArray();
 
         // Table names cannot be parameters. These come from the system catalogue and are the parent's name followed by
@@ -124,14 +125,5 @@ public static class Partitions
         await using var transaction = await connection.BeginTransactionAsync(cancellation);
         await connection.ExecuteAsync(sql, null, cancellation);
         await transaction.CommitAsync(cancellation);
-    }
-
-    private sealed record Table
-    {
-        public required string Name { get; init; }
-
-        public required bool IsAttached { get; init; }
-
-        public required bool IsDetaching { get; init; }
     }
 }

@@ -13,7 +13,6 @@ public static class PostgresBatch
     /// <param name="parameters">The typed parameters in order.</param>
     public static void Add(this NpgsqlBatch batch, string sql, params ReadOnlySpan<NpgsqlParameter> parameters)
     {
-        ArgumentNullException.ThrowIfNull(batch);
         var command = new NpgsqlBatchCommand(sql);
         foreach (var parameter in parameters)
         {

@@ -32,14 +32,11 @@ public sealed class RedisEpoch(IConnectionMultiplexer redis, ServiceIdentity ide
     /// <summary>Reads the epoch as part of a batch. This works only with a single primary and no cluster.</summary>
     /// <param name="batch">The batch. Commands that were added earlier are executed first.</param>
     /// <returns>Null if the epoch must be read separately after the batch.</returns>
-    public async Task<string?> ReadAsync(IBatch batch)
-    {
-        ArgumentNullException.ThrowIfNull(batch);
-        return _last is { Primaries: [{ Suffix: "", Server: { IsConnected: true, IsReplica: false } } primary] } last
+    public async Task<string?> ReadAsync(IBatch batch) =>
+        _last is { Primaries: [{ Suffix: "", Server: { IsConnected: true, IsReplica: false } } primary] } last
             && await primary.IsUnchangedAsync(batch, batch.ExecuteAsync)
                 ? last.Epoch
                 : null;
-    }
 
     /// <summary>
     /// Reads the current epoch, or returns null while Redis or a primary of its cluster is unreachable.

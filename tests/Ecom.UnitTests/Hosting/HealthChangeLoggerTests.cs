@@ -9,7 +9,7 @@ public sealed class HealthChangeLoggerTests : ILogger<HealthChangeLogger>
     private readonly List<string> _lines = [];
 
     [Fact]
-    public async Task A_state_is_reported_once_however_often_it_is_seen()
+    public void A_state_is_reported_once_however_often_it_is_seen()
     {
         var changes = new HealthChangeLogger(this);
         HealthStatus[] seen =
@@ -21,7 +21,7 @@ public sealed class HealthChangeLoggerTests : ILogger<HealthChangeLogger>
         {
             var entry = new HealthReportEntry(status, "Messages wait.", TimeSpan.Zero, exception: null, data: null);
             var entries = new Dictionary<string, HealthReportEntry> { ["outbox"] = entry };
-            await changes.PublishAsync(new HealthReport(entries, TimeSpan.Zero), default);
+            changes.LogChanges(new HealthReport(entries, TimeSpan.Zero));
         }
 
         Assert.Equal(["Check outbox is Degraded: Messages wait.", "Check outbox is healthy again"], _lines);

@@ -19,7 +19,7 @@ public sealed class StateMetricTests
         await using var app = await StartAsync();
         var checks = new Dictionary<string, HealthReportEntry> { ["redis"] = new(status, null, default, null, null) };
 
-        await new HealthMetrics().PublishAsync(new HealthReport(checks, TimeSpan.Zero), default);
+        HealthMetrics.Record(new HealthReport(checks, TimeSpan.Zero));
 
         Assert.Matches($"ecom_health_status{{.*ecom_check=\"redis\"}} {value}\\s", await ScrapeAsync(app));
     }
