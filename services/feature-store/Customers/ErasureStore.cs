@@ -69,9 +69,15 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
         await connection.CommitAsync(cancellation);
     }
 
+    /// <summary>Runs a statement that selects entities as <see cref="AffectedEntities"/> does.</summary>
+    public static async Task<List<EntityKey>> QueryEntitiesAsync(
+        NpgsqlConnection connection, string sql, object arguments, CancellationToken cancellation) =>
+        (await connection.QueryAsync<(string Kind, string Id)>(sql, arguments, cancellation))
+            .ConvertAll(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id));
+
     // Returns the entities that the erased events affected. Refunds and disputes are erased with their order or
     // payment.
-    private static async Task<IEnumerable<EntityKey>> ErasePeriodAsync(
+    private static Task<List<EntityKey>> ErasePeriodAsync(
         NpgsqlConnection connection, BrowserPeriod period, CancellationToken cancellation)
     {
         const string IsOwn = """
@@ -94,8 +100,7 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
             union select 'Visitor', @AnonymousId
             """;
 
-        var rows = await connection.QueryAsync<(string Kind, string Id)>(sql, period, cancellation);
-        return rows.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id));
+        return QueryEntitiesAsync(connection, sql, period, cancellation);
     }
 
     // Writers are blocked until the erasure ends, so nothing is added between removal and recomputation.
@@ -123,7 +128,7 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
         }
     }
 
-    private static async Task<IReadOnlyList<EntityKey>> FindAffectedAsync(
+    private static Task<List<EntityKey>> FindAffectedAsync(
         NpgsqlConnection connection, string customer, string[] anonymous, CancellationToken cancellation)
     {
         const string Sql = $"""
@@ -136,9 +141,7 @@ internal sealed class ErasureStore(NpgsqlDataSource database, OnlineFeatures onl
             where kind = 'CustomerIdentified' and anonymous = any(@anonymous)
             """;
 
-        var rows = await connection.QueryAsync<(string Kind, string Id)>(
-            Sql, new { customer, anonymous }, cancellation);
-        return [.. rows.Select(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id))];
+        return QueryEntitiesAsync(connection, Sql, new { customer, anonymous }, cancellation);
     }
 
     private static async Task DeleteAsync(

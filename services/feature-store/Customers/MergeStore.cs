@@ -1,9 +1,7 @@
-using Ecom.Features;
 using Ecom.Features.Online;
 using Ecom.FeatureStore.Events;
 using Ecom.Storage.Customers;
 using Ecom.Storage.Erasure;
-using Ecom.Storage.Postgres;
 using Npgsql;
 
 namespace Ecom.FeatureStore.Customers;
@@ -27,11 +25,7 @@ internal sealed class MergeStore(
             {ErasureStore.AffectedEntities}
             """;
 
-        var seen = await connection.QueryAsync<(string Kind, string Id)>(Sql, merge, cancellation);
-        await online.MergeCustomerAsync(
-            merge.Source,
-            merge.Target,
-            seen.ConvertAll(row => new EntityKey(Enum.Parse<EntityKind>(row.Kind), row.Id)),
-            cancellation);
+        var seen = await ErasureStore.QueryEntitiesAsync(connection, Sql, merge, cancellation);
+        await online.MergeCustomerAsync(merge.Source, merge.Target, seen, cancellation);
     }
 }

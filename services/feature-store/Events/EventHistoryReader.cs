@@ -176,8 +176,9 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
         return await database.QueryAsync<string>(sql, new { count }, cancellation);
     }
 
-    /// <summary>The newest event of each kind.</summary>
-    public async Task<IReadOnlyList<KindFreshness>> FreshnessAsync(CancellationToken cancellation)
+    /// <summary>Returns when the newest event of each kind happened, and when it was recorded here.</summary>
+    public Task<List<(string Kind, DateTime EventAt, DateTime RecordedAt)>> FreshnessAsync(
+        CancellationToken cancellation)
     {
         const string Sql = """
             select kinds.kind, newest.at as event_at, newest.recorded_at
@@ -191,7 +192,7 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
             order by kinds.kind
             """;
 
-        return await database.QueryAsync<KindFreshness>(
+        return database.QueryAsync<(string, DateTime, DateTime)>(
             Sql, new { Kinds = Enum.GetNames<ShopEventKind>() }, cancellation);
     }
 
@@ -230,16 +231,4 @@ internal sealed class EventHistoryReader(NpgsqlDataSource database)
             yield return new RecordedMessage(last, events);
         }
     }
-}
-
-/// <summary>How fresh one kind of event is.</summary>
-internal sealed record KindFreshness
-{
-    public required string Kind { get; init; }
-
-    /// <summary>Event time of the newest event.</summary>
-    public required DateTimeOffset EventAt { get; init; }
-
-    /// <summary>When that event was recorded here.</summary>
-    public required DateTimeOffset RecordedAt { get; init; }
 }

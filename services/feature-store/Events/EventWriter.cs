@@ -51,42 +51,32 @@ internal sealed class EventWriter
             new ReceivedMessage(entry, ShopEvents.From(payment)) { PaymentId = payment.PaymentId }, cancellation);
 
     /// <summary>Records a dispute with its payment's entities, or stores it until the payment arrives.</summary>
-    public Task RecordDisputeAsync(InboxEntry entry, PaymentDisputed dispute, CancellationToken cancellation) =>
-        RecordAsync(
-            entry,
-            [dispute.DisputedAt],
-            async (connection, token) =>
-            {
-                // The end of a dispute is not another dispute. History has only its last state.
-                if (dispute is { Status: "won" or "lost" or "closed", Backfill: false })
-                {
-                    return [];
-                }
-
-                await DisputeStore.LockPaymentsAsync(connection, [dispute.PaymentId], token);
-                if (await DisputeStore.FindPaymentAsync(connection, dispute.PaymentId, token) is { } payment)
-                {
-                    return Messages(entry, ShopEvents.From(dispute, payment));
-                }
-
-                await DisputeStore.AddAsync(connection, entry.MessageId, dispute, token);
-                return [];
-            },
-            cancellation);
-
-    private async Task RecordAsync(
-        InboxEntry entry,
-        IEnumerable<DateTimeOffset> times,
-        Func<NpgsqlConnection, CancellationToken, Task<IReadOnlyList<RecordedMessage>>> prepare,
-        CancellationToken cancellation)
+    public async Task RecordDisputeAsync(InboxEntry entry, PaymentDisputed dispute, CancellationToken cancellation)
     {
-        await _months.EnsureAsync(times, cancellation);
+        await _months.EnsureAsync([dispute.DisputedAt], cancellation);
         await using var connection = await _database.OpenTransactionAsync(cancellation);
         await WriterLockStore.ShareAsync(connection, cancellation);
-        if (await entry.TryRecordAsync(connection, cancellation))
+        if (!await entry.TryRecordAsync(connection, cancellation))
         {
-            await StoreAsync(connection, await prepare(connection, cancellation), cancellation);
+            return;
         }
+
+        // The end of a dispute is not another dispute. History has only its last state.
+        RecordedMessage[] recorded = [];
+        if (dispute is not { Status: "won" or "lost" or "closed", Backfill: false })
+        {
+            await DisputeStore.LockPaymentsAsync(connection, [dispute.PaymentId], cancellation);
+            if (await DisputeStore.FindPaymentAsync(connection, dispute.PaymentId, cancellation) is { } payment)
+            {
+                recorded = [new(entry.MessageId, ShopEvents.From(dispute, payment))];
+            }
+            else
+            {
+                await DisputeStore.AddAsync(connection, entry.MessageId, dispute, cancellation);
+            }
+        }
+
+        await StoreAsync(connection, recorded, cancellation);
     }
 
     private async Task RecordBatchAsync(IReadOnlyList<ReceivedMessage> group, CancellationToken cancellation)
@@ -219,9 +209,6 @@ internal sealed class EventWriter
 
     private static ShopEvent[] KeepSale(ShopEvent shopEvent) =>
         ShopEvents.OrderKinds.Contains(shopEvent.Kind) ? [ErasedSale.From(shopEvent)] : [];
-
-    private static IReadOnlyList<RecordedMessage> Messages(InboxEntry entry, IReadOnlyList<ShopEvent> events) =>
-        [new RecordedMessage(entry.MessageId, events)];
 
     // These belong to the owner of their order or payment, regardless of their own time.
     private static bool IsFollowUp(ShopEvent shopEvent) =>

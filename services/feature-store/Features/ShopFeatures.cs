@@ -109,21 +109,16 @@ internal static class ShopFeatures
     private static FeatureDefinition Integer(
         string name, EntityKind entity, ShopEventKind[] events, Aggregation aggregation, EventField? of, string owner,
         string description, params TimeSpan[] windows) =>
-        Define(name, entity, events, aggregation, of, owner, description, windows) with
+        Real(name, entity, events, aggregation, of, owner, description, windows) with
         {
             Type = FeatureType.Integer,
             Default = 0,
         };
 
-    private static FeatureDefinition Real(
-        string name, EntityKind entity, ShopEventKind[] events, Aggregation aggregation, EventField of, string owner,
-        string description, params TimeSpan[] windows) =>
-        Define(name, entity, events, aggregation, of, owner, description, windows);
-
     private static FeatureDefinition Seconds(
         string name, EntityKind entity, ShopEventKind[] events, Aggregation aggregation, string owner,
         string description, params TimeSpan[] windows) =>
-        Define(name, entity, events, aggregation, null, owner, description, windows) with
+        Real(name, entity, events, aggregation, null, owner, description, windows) with
         {
             Type = FeatureType.Seconds,
         };
@@ -131,11 +126,11 @@ internal static class ShopFeatures
     private static FeatureDefinition Text(
         string name, EntityKind entity, ShopEventKind[] events, EventField of, string owner, string description,
         params TimeSpan[] windows) =>
-        Define(name, entity, events, Last, of, owner, description, windows) with { Type = FeatureType.Text };
+        Real(name, entity, events, Last, of, owner, description, windows) with { Type = FeatureType.Text };
 
-    private static FeatureDefinition Define(
+    private static FeatureDefinition Real(
         string name, EntityKind entity, ShopEventKind[] events, Aggregation aggregation, EventField? of, string owner,
-        string description, TimeSpan[] windows) => new()
+        string description, params TimeSpan[] windows) => new()
         {
             Name = name,
             Entity = entity,
