@@ -183,6 +183,7 @@ internal sealed class RabbitMqServer(InstanceDirectory instance, bool management
             log.file = false
             vm_memory_high_watermark.relative = 0.25
             disk_free_limit.absolute = 200MB
+            collect_statistics_interval = 30000
             {DeploymentFiles.ReadText("rabbitmq.conf")}
 
             """

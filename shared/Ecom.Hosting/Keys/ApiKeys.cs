@@ -13,10 +13,12 @@ namespace Ecom.Hosting.Keys;
 /// console has stored.
 /// </summary>
 public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvider clock, ILogger<ApiKeys> logger)
-    : PollingCache("the key file", TimeSpan.FromSeconds(2), logger)
+    : PollingCache("the key file", _maxAge, logger)
 {
     /// <summary>Name of the authentication scheme that reads keys from requests.</summary>
     public const string Scheme = "ApiKey";
+
+    private static readonly TimeSpan _maxAge = TimeSpan.FromSeconds(2);
 
     private readonly Lock _lock = new();
     private IReadOnlyList<StoredKey> _stored = [];
@@ -24,14 +26,34 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     private volatile IReadOnlyList<ApiKey> _keys = [];
     private volatile string? _badEntries;
     private string? _loadedText;
+    private long _readAt;
 
     /// <summary>
     /// Reports that the file cannot be read or names its invalid entries. Null if there is no problem.
     /// </summary>
     public override string? Failure => base.Failure ?? _badEntries;
 
-    /// <inheritdoc />
-    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+    // An idle process does not poll the file, so the first request after a pause reads it.
+    private IReadOnlyList<ApiKey> Keys
+    {
+        get
+        {
+            try
+            {
+                if (clock.GetElapsedTime(Volatile.Read(ref _readAt)) > _maxAge)
+                {
+                    ReadFile();
+                }
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
+            {
+                // The job reports it, and the last valid keys stay in effect.
+                Wake();
+            }
+
+            return _keys;
+        }
+    }
 
     /// <summary>Finds a key in constant time, regardless of which hash matches.</summary>
     /// <returns>Null if no client has this key.</returns>
@@ -44,7 +66,7 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     public ApiKey? FindByHash(ReadOnlySpan<byte> hash)
     {
         ApiKey? found = null;
-        foreach (var candidate in _keys)
+        foreach (var candidate in Keys)
         {
             if (AreEqual(candidate.Hash, hash) && IsValid(candidate))
             {
@@ -64,14 +86,14 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     /// <summary>
     /// Returns whether any key allows the origin. The specific key is checked when the request presents it.
     /// </summary>
-    public bool AllowOrigin(string origin) => _keys.Any(key => IsValid(key) && key.Origins?.Allow(origin) is true);
+    public bool AllowOrigin(string origin) => Keys.Any(key => IsValid(key) && key.Origins?.Allow(origin) is true);
 
     /// <summary>
     /// Returns whether all of a client's keys are public, in which case anyone may have sent its data.
     /// </summary>
     public bool IsPublic(string client)
     {
-        var keys = _keys.Where(key => key.Client == client).ToArray();
+        var keys = Keys.Where(key => key.Client == client).ToArray();
 
         // The name of a revoked key can be given to a key with other scopes.
         keys = keys.Any(IsValid) ? Array.FindAll(keys, IsValid) : keys;
@@ -81,7 +103,7 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     /// <summary>
     /// Counts the clients that have the scope or admin, to decide whether a second client could approve a change.
     /// </summary>
-    public int CountClients(string scope) => _keys
+    public int CountClients(string scope) => Keys
         .Where(IsValid)
         .Where(key => key.Scopes.Contains(scope) || key.Scopes.Contains(Hosting.Keys.Scopes.Admin))
         .Select(key => key.Client)
@@ -114,18 +136,30 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     /// <inheritdoc />
     protected override Task RefreshAsync(CancellationToken cancellation)
     {
-        // The content is compared because a symbolic link keeps its timestamp when its target changes.
-        // Reading such a small file asynchronously would cost more, since each step wakes another thread.
-        var path = options.Value.Path ?? throw new InvalidOperationException("Keys:Path is not set.");
-        var text = File.ReadAllText(path);
-        if (text != _loadedText)
-        {
-            Load(JsonSerializer.Deserialize<KeyFile>(text, JsonSerializerOptions.Web)?.Keys
-                ?? throw new JsonException($"{path} has no list \"keys\"."));
-            _loadedText = text;
-        }
-
+        ReadFile();
         return Task.CompletedTask;
+    }
+
+    private void ReadFile()
+    {
+        var path = options.Value.Path ?? throw new IOException("Keys:Path is not set.");
+        lock (_lock)
+        {
+            try
+            {
+                // The content is compared because a symbolic link keeps its timestamp when its target changes.
+                if (File.ReadAllText(path) is var text && text != _loadedText)
+                {
+                    Load(JsonSerializer.Deserialize<KeyFile>(text, JsonSerializerOptions.Web)?.Keys
+                        ?? throw new JsonException($"{path} has no list \"keys\"."));
+                    _loadedText = text;
+                }
+            }
+            finally
+            {
+                Volatile.Write(ref _readAt, clock.GetTimestamp());
+            }
+        }
     }
 
     private static string DescribeEntry(JsonElement entry, int index) =>
@@ -139,12 +173,8 @@ public sealed partial class ApiKeys(IOptions<ApiKeyOptions> options, TimeProvide
     private void Load(IReadOnlyList<JsonElement> entries)
     {
         var bad = new List<string>();
-        lock (_lock)
-        {
-            _fileKeys = [.. entries.Select(Read).OfType<StoredKey>()];
-            SetStored(_stored);
-        }
-
+        _fileKeys = [.. entries.Select(Read).OfType<StoredKey>()];
+        SetStored(_stored);
         _badEntries = bad.Count == 0 ? null : $"The key file has mistakes in {string.Join(", ", bad.Distinct())}.";
         LogLoaded(_fileKeys.Count);
 

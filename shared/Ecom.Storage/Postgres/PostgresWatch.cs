@@ -125,7 +125,9 @@ public sealed class PostgresWatch : BackgroundService
     private async Task<List<string>> ReadAsync(object arguments, bool renews, CancellationToken cancellation)
     {
         var sql = renews ? $"{Query}; {Leases.Renew}" : Query;
-        var sweeps = _sinceSweep.Elapsed >= _sweepInterval;
+
+        // A replica that froze has been swept before this one falls idle.
+        var sweeps = !_jobs.IsIdle && _sinceSweep.Elapsed >= _sweepInterval;
         if (sweeps)
         {
             sql += $"; {EndStalledSessions}";
