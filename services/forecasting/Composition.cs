@@ -7,7 +7,6 @@ using Ecom.Forecasting.Events;
 using Ecom.Forecasting.Forecasts;
 using Ecom.Forecasting.Launches;
 using Ecom.Forecasting.Markdowns;
-using Ecom.Forecasting.Migrations;
 using Ecom.Forecasting.Outlooks;
 using Ecom.Forecasting.PricePlans;
 using Ecom.Forecasting.Prices;

@@ -10,7 +10,6 @@ using Ecom.Training.Data;
 using Ecom.Training.Drift;
 using Ecom.Training.Models;
 using Ecom.Training.Monitoring;
-using Ecom.Training.Products;
 using Ecom.Training.Runs;
 using Ecom.Training.Trainers;
 using Microsoft.Extensions.Diagnostics.HealthChecks;

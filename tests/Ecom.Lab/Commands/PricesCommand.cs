@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Ecom.Algorithms.Numerics;
-using Ecom.Cli.Simulator;
 using Ecom.Lab.Evaluate;
 using Ecom.Lab.Evaluate.Forecast;
 using Ecom.Lab.Simulations;

@@ -1,5 +1,3 @@
-using Ecom.Cli.Simulator;
-
 namespace Ecom.Lab.Simulations;
 
 /// <summary>The options for a simulated shop with known price elasticities.</summary>

@@ -1,4 +1,3 @@
-using Ecom.Cli.Simulator;
 using Ecom.Lab.Simulations;
 
 namespace Ecom.UnitTests.Simulator;

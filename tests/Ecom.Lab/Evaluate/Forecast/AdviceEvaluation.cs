@@ -1,5 +1,4 @@
 using Ecom.Api.Forecasting;
-using Ecom.Cli.Simulator;
 using Ecom.Forecasting.Advice;
 using Ecom.Forecasting.Algorithms.Pricing;
 using Ecom.Forecasting.Prices;

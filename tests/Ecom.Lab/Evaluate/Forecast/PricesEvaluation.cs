@@ -1,5 +1,5 @@
-using Ecom.Cli.Simulator;
 using Ecom.Forecasting.Algorithms.Pricing;
+using Ecom.Lab.Simulations;
 
 namespace Ecom.Lab.Evaluate.Forecast;
 

@@ -1,5 +1,3 @@
-using Ecom.Cli.Simulator;
-
 namespace Ecom.Lab.Simulations.Situations;
 
 /// <summary>What a connector reports of a payment. It always comes with the bank's response.</summary>

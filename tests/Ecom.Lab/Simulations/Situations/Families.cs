@@ -1,4 +1,3 @@
-using Ecom.Cli.Simulator;
 using Ecom.Lab.Simulations.Situations.HeldOut;
 using Ecom.Lab.Simulations.Situations.Tuned;
 
