@@ -18,8 +18,11 @@ internal static class SituationMessages
     public static IEnumerable<string> Create(IEnumerable<StagedPayment> payments, bool stepUp) =>
         payments.SelectMany(payment => ToMessages(payment, stepUp)).OrderBy(timed => timed.At).Select(timed =>
             JsonSerializer.Serialize(
-                new { messageId = Guid.Empty, type = timed.Message.GetType().FullName, body = timed.Message },
+                new { messageId = Guid.Empty, type = GetType(timed.Message), body = timed.Message },
                 JsonSerializerOptions.Web));
+
+    private static string? GetType(object message) =>
+        message is ReplayedCheckout ? nameof(ReplayedCheckout) : message.GetType().FullName;
 
     private static IEnumerable<(DateTimeOffset At, object Message)> ToMessages(StagedPayment payment, bool stepUp)
     {
