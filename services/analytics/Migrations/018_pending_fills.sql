@@ -3,3 +3,5 @@ insert into pending_fills select 'sales-channels', cursor from sales_channel_fil
 
 -- Compatible: the upgrade to 1.3 needs a full stop.
 drop table sales_channel_fill;
+
+call watch_tables('pending_fills');

@@ -3,3 +3,5 @@ insert into pending_fills select 'returns', fill_cursor from return_state where 
 
 -- Compatible: the upgrade to 1.3 needs a full stop.
 alter table return_state drop column fill_passes, drop column fill_cursor, drop column fill_resumes_at;
+
+call watch_tables('pending_fills');

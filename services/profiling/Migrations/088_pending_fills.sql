@@ -9,3 +9,5 @@ update products set version = version - 1 where exists (select from pending_fill
 
 -- Compatible: the upgrade to 1.3 needs a full stop.
 drop table log_fill;
+
+call watch_tables('pending_fills');

@@ -11,3 +11,5 @@ alter table products drop column listing_version;
 
 -- Compatible: the upgrade to 1.3 needs a full stop.
 drop table installation;
+
+call watch_tables('pending_fills');
