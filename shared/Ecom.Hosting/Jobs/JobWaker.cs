@@ -30,8 +30,14 @@ public sealed class JobWaker
     internal TimeSpan IdleAfter { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Completes when work is next reported. Read it before <see cref="IsIdle"/>.</summary>
-    internal Task Activation => LazyInitializer
-        .EnsureInitialized(ref _activation, () => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+    internal Task Activation
+    {
+        get
+        {
+            var next = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return (Interlocked.CompareExchange(ref _activation, next, null) ?? next).Task;
+        }
+    }
 
     /// <summary>Reports work, which keeps the process from being idle.</summary>
     public void NotifyActive()

@@ -48,6 +48,22 @@ public sealed class SleepingJobTests : IAsyncLifetime
         await Eventually.BeTrueAsync(() => _sleeping.Runs > 5);
     }
 
+    [Fact]
+    public async Task No_signal_is_lost_while_work_is_reported()
+    {
+        var reporting = Task.Run(() => Parallel.For(0, 1_000_000, _ => _waker.NotifyWritten()));
+        var signals = new HashSet<Task>();
+        while (!reporting.IsCompleted)
+        {
+            signals.Add(_waker.Activation);
+        }
+
+        await reporting;
+        _waker.NotifyWritten();
+
+        Assert.All(signals, signal => Assert.True(signal.IsCompleted));
+    }
+
     private sealed class Counting(TimeSpan idleInterval, TimeSpan? retryAfter = null)
         : Job(TimeSpan.FromMilliseconds(1))
     {
