@@ -29,21 +29,26 @@ internal sealed partial class PullJob(
     private const int MaxPending = 2_000;
     private const int MaxSingleFailures = 3;
 
+    private bool _hasNone;
+
     public override IReadOnlyList<string> Tables => ["connectors", "connector_deliveries"];
 
-    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+    protected override TimeSpan IdleInterval => _hasNone ? base.IdleInterval : TimeSpan.Zero;
 
     /// <summary>Looks for due pulls now.</summary>
     public void Notify() => Wake();
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
+        _hasNone = false;
         if (await pause.IsPausedAsync(cancellation))
         {
             return;
         }
 
-        foreach (var connector in await connectors.ListAsync(cancellation))
+        var all = await connectors.ListAsync(cancellation);
+        _hasNone = all is [];
+        foreach (var connector in all)
         {
             if (connector.Pull.NeedsTraining
                 && (await connectors.ReadActivityAsync(connector.Id, cancellation)).Pending == 0)

@@ -8,16 +8,19 @@ internal sealed class DestinationJob(
     ScheduleStore schedule, SyncRound round, RestorePauseCheck pause, Leases leases, ILogger<DestinationJob> logger)
     : LeasedJob("destinations", TimeSpan.FromMilliseconds(500), leases, logger)
 {
+    private bool _hasNone;
+
     public override IReadOnlyList<string> Tables =>
         ["destinations", "destination_syncs", "destination_properties", "destination_erasures", "audience_members"];
 
     // A tool is also read at intervals, and failed steps are retried.
     protected override TimeSpan MaxInterval => TimeSpan.FromSeconds(10);
 
-    protected override TimeSpan IdleInterval => TimeSpan.Zero;
+    protected override TimeSpan IdleInterval => _hasNone ? base.IdleInterval : TimeSpan.Zero;
 
     protected override async Task RunAsync(CancellationToken cancellation)
     {
+        _hasNone = false;
         if (await pause.IsPausedAsync(cancellation))
         {
             return;
@@ -43,6 +46,8 @@ internal sealed class DestinationJob(
                 await WaitAsync(cancellation);
                 cancellation.ThrowIfCancellationRequested();
             }
+
+            _hasNone = true;
         }
         finally
         {
