@@ -22,6 +22,7 @@ internal sealed class AddOns
     private const int MinViews = 5;
     private const int MinUnshippedOrders = 3;
     private const int MinUnviewedOrders = 10;
+    private const int MinFreeOrders = 10;
     private const int MinCheapOrders = 20;
     private const double MinOrderShare = 0.1;
     private const double MaxPriceShare = 0.1;
@@ -66,6 +67,7 @@ internal sealed class AddOns
         null => null,
         { IsOrderedAlone: true } or { IsViewed: true } => false,
         { IsUnshipped: true, Orders: >= MinUnshippedOrders } when _shipsGoods => true,
+        { Amount: 0, OrderAmount: > 0, SmallOrders: >= MinFreeOrders } => true,
         { TrackedOrders: >= MinUnviewedOrders, SmallOrders: >= MinUnviewedOrders } when _tracksViews => true,
         { IsPhysical: false, IsCheap: true, SmallOrders: >= MinCheapOrders } usage
             when usage.Orders >= MinOrderShare * (_orders - usage.OrdersBefore) => true,
@@ -75,7 +77,7 @@ internal sealed class AddOns
     // Insurers have a variant for each price, which an order file tells only by its name: "Protection - $1.95".
     private static string GetItem(ProductRow product) => product.GroupId
         ?? (product is { IsFromOrders: true, RequiresShipping: false }
-            ? product.Name.Split(" - ")[0]
+            ? product.Name.Split([" - ", " ("], StringSplitOptions.None)[0]
             : product.ProductId);
 
     private Usage? FindUsage(string id) => _usages.GetValueOrDefault(_items.GetValueOrDefault(id, id));

@@ -116,10 +116,11 @@ internal sealed class ListingStore(NpgsqlDataSource database, CorrectionWriter c
             where kind in ('ProductViewed', 'ProductClicked') and subject is not null group by subject
             """;
 
-        // All variants of an ordered product share its views and its verdict.
+        // All variants of an ordered product share its views and its verdict, also those that are no longer ordered.
         const string Products = """
             select product_id, name, group_id, stock, requires_shipping, is_from_orders, inference from products
             where product_id = any(@ids) or group_id in (select group_id from products where product_id = any(@ids))
+                or (is_from_orders and not requires_shipping)
             """;
 
         var limits = new { MaxEvents, MaxOrders };

@@ -24,8 +24,9 @@ internal static class Reasons
             because = FindVariant(because, state, isOfPage ? anchors : []) ?? because;
         }
 
-        // A customer knows what they bought, even if the shop has withdrawn it since.
-        return because.IsPublishedAt(now) || (reason.Kind == ReasonKind.BecauseYouBought && !because.Facts.IsMissing)
+        // A customer knows what they bought, even if the shop has withdrawn it since. What is hidden they never chose.
+        return because.IsPublishedAt(now)
+            || (reason.Kind == ReasonKind.BecauseYouBought && because.Facts is { IsMissing: false, IsHidden: false })
             ? reason with { Because = because }
             : new(isOfPage ? ReasonKind.Catalogue : ReasonKind.ForYou);
     }

@@ -58,6 +58,19 @@ public sealed class ListingTests(IngestionFixture ingestion)
     }
 
     [Fact]
+    public async Task A_variant_of_an_add_on_is_one_too_without_recent_orders()
+    {
+        await using var service = await ingestion.StartOnAsync(await ingestion.CreateDatabaseAsync());
+        using var api = new ImportApi(service);
+        await PutAsync(
+            service, "retired", """{"name": "cover (monthly)", "from_orders": true, "requires_shipping": false}""");
+
+        await api.ImportAsync(_orders);
+
+        Assert.Equal("cover add_on, retired add_on", await ListUnlistedAsync(service));
+    }
+
+    [Fact]
     public async Task Beside_a_catalogue_a_product_that_only_orders_name_is_unlisted_from_its_first_version()
     {
         var database = await ingestion.CreateDatabaseAsync();

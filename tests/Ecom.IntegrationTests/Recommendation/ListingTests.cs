@@ -39,6 +39,10 @@ public sealed class ListingTests : IAsyncLifetime
         var cart = await _host.QueryAsync("placement=cart&cart=coat,cover");
         Assert.DoesNotContain("cover", Assert.Single(cart.Items).Reason.Text, StringComparison.Ordinal);
         Assert.Null(cart.Unavailable);
+        await _host.PublishAsync(Order("insured", null, _now.AddMinutes(-5), ("cover", 2)));
+        await _host.SettleAsync();
+        var home = await _host.QueryAsync("placement=home&customerId=insured");
+        Assert.All(home.Items, one => Assert.DoesNotContain("cover", one.Reason.Text, StringComparison.Ordinal));
         var why = await _host.Ops.GetFromJsonAsync<JsonNode>("/v1/recommendations/explain?productId=cover");
         Assert.Equal("unlisted", (string?)why!["notShownBecause"]);
     }

@@ -12,9 +12,10 @@ public sealed class AddOnTests
     [InlineData(false, 2, true)]
     [InlineData(false, 40, true)]
     [InlineData(true, 2, null)]
+    [InlineData(true, 0, true)]
     [InlineData(null, 2, true)]
     [InlineData(null, 40, null)]
-    public void A_product_that_is_never_alone_is_an_add_on_if_it_is_not_shipped_or_may_not_be_and_is_cheap(
+    public void A_product_that_is_never_alone_is_an_add_on_if_it_is_free_or_not_shipped_or_may_not_be_and_is_cheap(
         bool? requiresShipping, int price, bool? expected) =>
         Assert.Equal(expected, Evaluate(_extra with { RequiresShipping = requiresShipping }, Orders(30, price)));
 
