@@ -16,7 +16,7 @@ internal sealed class ForecastStore(NpgsqlDataSource database, Outbox outbox, Ti
         from forecasts
         left join outlooks using (product_id, forecasted_at)
         left join products using (product_id)
-        where {StockStore.OnSale}
+        where {StockStore.OnSale} and {StockStore.IsGoods}
           and (@category::text is null or {StockStore.InCategory})
           and (@change::text is null
                or (change_warning is not null and (@change = '{DemandWarnings.Any}' or @change = any(change_kinds))))

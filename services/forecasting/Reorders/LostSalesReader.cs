@@ -23,6 +23,7 @@ internal sealed class LostSalesReader(NpgsqlDataSource database, Shop shop, Time
             from stock_outs
             join products using (product_id)
             where out_at < @to and coalesce(back_at, @now) > @from and (active or back_at is not null)
+                and not (backorders_allowed and back_at is null)
         ), priced as (
             select product_id, name, extract(epoch from ends_at - starts_at)::float8 / 86400 as days,
                    {StockHealthStore.ExpectedPerDay} as per_day,

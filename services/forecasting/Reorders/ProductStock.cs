@@ -50,6 +50,9 @@ internal sealed record ProductStock
 
     public int BackOrders { get; init; }
 
+    /// <summary>Whether customers can order it while it is out of stock.</summary>
+    public bool AllowsBackOrders { get; init; }
+
     /// <summary>Whether the product is or will be on sale, and is not a bundle.</summary>
     public bool IsStocked { get; init; }
 
@@ -109,6 +112,7 @@ internal sealed record ProductStock
             {
                 Stock = Stock ?? 0,
                 BackOrders = BackOrders,
+                AllowsBackOrders = AllowsBackOrders,
                 Deliveries = [.. Deliveries.Select(one => new StockDelivery(one.GetDay(Today), one.Units))],
                 Returns = Returns?.GetOutlook(Today) ?? ReturnOutlook.None,
                 Calendar = Calendar,

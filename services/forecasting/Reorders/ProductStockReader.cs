@@ -21,10 +21,12 @@ internal sealed class ProductStockReader(
     public const int BatchSize = 500;
 
     /// <summary>
-    /// An SQL condition on <c>products</c>: it is on sale at <c>@now</c> or later, and is not a bundle.
+    /// An SQL condition on <c>products</c>: it is on sale at <c>@now</c> or later, and is goods but no bundle.
     /// </summary>
-    public const string IsStocked =
-        "(active is not false and coalesce(available_until > @now, true) and is_bundle is not true)";
+    public const string IsStocked = $"""
+        (active is not false and coalesce(available_until > @now, true) and is_bundle is not true
+            and {StockStore.IsGoods})
+        """;
 
     /// <returns>Null if the product has neither a catalogue entry nor a forecast.</returns>
     public async Task<ProductStock?> FindAsync(string productId, CancellationToken cancellation) =>
@@ -71,6 +73,7 @@ internal sealed class ProductStockReader(
                    coalesce(unit_cost, cost) as unit_cost, stock, coalesce(back_orders, 0) as back_orders,
                    coalesce(cost, unit_cost) as cost, {shop.SelectTaxFactor("wanted")} as tax_factor,
                    {DiscountQuery.PaidShare} as paid_share, {IsStocked} as is_stocked,
+                   backorders_allowed is true as allows_back_orders,
                    {StockStore.FirstDay} as sold_from,
                    {StockStore.LastDay} as sold_until,
                    supply.last_day is not null and exists (

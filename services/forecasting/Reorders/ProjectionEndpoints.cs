@@ -46,7 +46,7 @@ internal static class ProjectionEndpoints
             return ApiErrors.NotFound(
                 "No stock projection",
                 product is { IsStocked: false }
-                    ? "The product is a bundle or is no longer sold."
+                    ? "The product is a bundle or an add-on, or is no longer sold."
                     : "The product or its stock is unknown. Send it to ingestion first (PUT /v1/products).");
         }
 

@@ -78,7 +78,7 @@ internal sealed class StockReview(ProductStock product)
 
     // A late order counts, but a product that depends on it needs attention. A markdown is meant to sell out.
     private bool IsShort => !product.IsCleared
-        && (product.LateUnits > 0 ? ProjectWithoutLateOrders() : Path).Lost
+        && (product.LateUnits > 0 ? ProjectWithoutLateOrders() : Path).Unmet
             .Take(_projection.CanReplenish ? Order.ArrivalDay : int.MaxValue).Sum() >= StockPath.MinUnits;
 
     /// <summary>Returns the open proposal for the order that is due.</summary>

@@ -23,6 +23,9 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
                 and exists (select from forecasts as coming where coming.product_id = products.product_id)))
         """;
 
+    /// <summary>An SQL condition on <c>products</c>: it is no add-on without stock, such as parcel insurance.</summary>
+    public const string IsGoods = "(is_add_on and products.stock is null) is not true";
+
     /// <summary>An SQL condition on <c>products</c>: in <c>@category</c> or below it, ignoring case.</summary>
     public const string InCategory = "starts_with(upper(category) || ' / ', upper(@category) || ' / ')";
 
@@ -63,7 +66,8 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
         json_to_recordset(@rows::json) as sent (
             product_id text, version bigint, name text, category text, price bigint, cost bigint, active boolean,
             available_from timestamptz, available_until timestamptz, stock int, owed int, counted_at timestamptz,
-            reported_at timestamptz, changed_at timestamptz, day date, backfill boolean)
+            reported_at timestamptz, changed_at timestamptz, day date, backfill boolean, backorders_allowed boolean,
+            is_add_on boolean)
         """;
 
     // Rows are locked in key order, as in all writers.
@@ -103,9 +107,11 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
                 where product_id = sent.product_id offset 0) as before on true
         ), saved as (
             insert into products (product_id, version, name, category, price, cost, active, available_from,
-                available_until, stock, in_stock_at, told_at, told_stock, back_orders, reported_back_orders)
+                available_until, stock, in_stock_at, told_at, told_stock, back_orders, reported_back_orders,
+                backorders_allowed, is_add_on)
             select product_id, version, name, category, price, cost, active, available_from,
-                available_until, stock, case when stock > 0 then reported_at end, reported_at, stock, owed, owed
+                available_until, stock, case when stock > 0 then reported_at end, reported_at, stock, owed, owed,
+                backorders_allowed, is_add_on
             from sent
             order by product_id
             on conflict (product_id) do update
@@ -117,7 +123,8 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
                 in_stock_at = case when {IsNewStock} then coalesce(excluded.in_stock_at, products.in_stock_at)
                     else products.in_stock_at end,
                 told_at = case when {IsNewStock} then excluded.told_at else products.told_at end,
-                told_stock = excluded.told_stock, reported_back_orders = excluded.reported_back_orders
+                told_stock = excluded.told_stock, reported_back_orders = excluded.reported_back_orders,
+                backorders_allowed = excluded.backorders_allowed, is_add_on = excluded.is_add_on
             where products.version < excluded.version
             returning product_id, in_stock_at, stock, told_at
         ), changes as (
@@ -197,6 +204,8 @@ internal sealed class StockStore(NpgsqlDataSource database, Shop shop, TimeProvi
                 product.ChangedAt,
                 Day = shop.GetDay(reportedAt),
                 product.Backfill,
+                product.BackordersAllowed,
+                product.IsAddOn,
             });
         await using var connection = await database.OpenTransactionAsync(cancellation);
         await connection.ExecuteAsync(

@@ -12,7 +12,7 @@ internal sealed class GroupReader(NpgsqlDataSource database, TimeProvider clock)
         select group_id as "group", coalesce(max(group_name), group_id) as name, count(*)::int as variants,
                count(*) filter (where stock <= 0)::int as sold_out, sum(stock) as stock, sum(next28_days) as next28_days
         from products left join forecasts using (product_id)
-        where group_id is not null and not is_bundle and {StockStore.OnSale}
+        where group_id is not null and not is_bundle and {StockStore.OnSale} and {StockStore.IsGoods}
         group by group_id
         having bool_or({SearchQuery.Matches})
         """;

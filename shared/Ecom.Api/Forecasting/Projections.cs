@@ -61,7 +61,7 @@ public sealed record ProjectedOrder(DateOnly OrderOn, DateOnly ArrivesOn, int Qu
 /// <param name="Demand">The expected demand, in units.</param>
 /// <param name="Arriving">The units that open orders deliver.</param>
 /// <param name="Stock">The units at the end of the day without new orders. Back-orders make it negative.</param>
-/// <param name="UnitsLost">The units of demand that find no stock without new orders.</param>
+/// <param name="UnitsLost">The units of demand that are lost without new orders.</param>
 /// <param name="PlannedStock">The units at the end of the day if all planned orders are placed.</param>
 /// <param name="LastYearStock">The units 364 days earlier, or null if they are unknown.</param>
 public sealed record ProjectedDay(

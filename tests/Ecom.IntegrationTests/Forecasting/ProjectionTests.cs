@@ -42,6 +42,28 @@ public sealed class ProjectionTests : IAsyncLifetime
     public async Task DisposeAsync() => await Shop.DisposeAsync();
 
     [Fact]
+    public async Task Customers_who_can_wait_are_ordered_for()
+    {
+        await SendAsync(Tea(20) with { BackordersAllowed = true });
+
+        var (health, proposal) = (await ReadHealthAsync(), (await FindProposalAsync())!);
+
+        Assert.Equal(("low", Today.AddDays(2), 0), (health.State, health.RunsOutOn, health.RevenueAtRisk));
+        Assert.Equal(200, proposal.Quantity);
+        Assert.DoesNotContain("not ordered", proposal.Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_add_on_is_a_row_of_the_forecasts_only_if_it_is_stocked()
+    {
+        await SendAsync(Tea(20) with { IsAddOn = true, Stock = null });
+        Assert.DoesNotContain("tea", $"{await Shop.ReadAsync<JsonElement>("/v1/forecasts")}", StringComparison.Ordinal);
+
+        await SendAsync(Tea(20) with { IsAddOn = true });
+        Assert.Contains("tea", $"{await Shop.ReadAsync<JsonElement>("/v1/forecasts")}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Imported_stock_is_projected_from_today_with_deliveries_on_their_days()
     {
         await Shop.PassAsync(20);

@@ -38,6 +38,8 @@ internal sealed class ReorderRule(StockProjection product)
             earlyReturns += shelf.Returns[before];
         }
 
+        shelf.RoundWaiting();
+
         // Before a season or a launch, the cover counts from the first sale.
         var isDormant = !isLast && gross.ReorderPoint < StockPath.MinUnits;
         var start = isDormant ? FindFirstSale(arrival, cycle) : arrival;

@@ -5,11 +5,13 @@ internal sealed class Shelf
 {
     private readonly ReturnOutlook _outlook;
     private readonly float[] _demand;
+    private readonly bool _demandWaits;
     private bool _sharesReturns;
 
     public Shelf(StockProjection product, int days)
     {
         (_outlook, _demand) = (product.Returns, product.Outlook.Units[..product.EndDay]);
+        _demandWaits = product.DemandWaits;
         Net = product.Stock - product.BackOrders;
         Arrivals = new double[Math.Max(product.Outlook.Units.Length, product.GetArrival(days) + 1)];
         Returns = _outlook.Expect(_demand, Arrivals.Length);
@@ -36,7 +38,7 @@ internal sealed class Shelf
         return copy;
     }
 
-    /// <summary>Applies a day's deliveries, demand and returns, and returns the demand that is lost.</summary>
+    /// <summary>Applies a day's deliveries, demand and returns, and returns the demand that finds no stock.</summary>
     public double Advance(int day)
     {
         Net += Arrivals[day];
@@ -48,9 +50,12 @@ internal sealed class Shelf
             _outlook.AddSales(Returns, day, sold - demand);
         }
 
-        Net += Math.Max(0, Returns[day]) - sold;
+        Net += Math.Max(0, Returns[day]) - (_demandWaits ? demand : sold);
         return demand - sold;
     }
+
+    /// <summary>Rounds the waiting demand to whole units, so that a trickle does not call for an order.</summary>
+    public void RoundWaiting() => Net = _demandWaits && Net < 0 ? Math.Round(Net) : Net;
 
     /// <summary>Returns the stock that serves a period. A return helps only with the demand after it.</summary>
     public double GetNeed(int first, int end)

@@ -3,16 +3,19 @@ namespace Ecom.Forecasting.Algorithms.Inventory;
 /// <summary>A product's expected stock on each day from today.</summary>
 /// <param name="Product">The projected product.</param>
 /// <param name="Stock">The units at the end of each day. They are negative while back-orders wait.</param>
-/// <param name="Lost">The demand of each day that finds no stock.</param>
+/// <param name="Unmet">The demand of each day that finds no stock.</param>
 /// <param name="Returned">The units that come back into stock on each day.</param>
 /// <param name="Orders">The new orders that the path includes.</param>
 public sealed record StockPath(
-    StockProjection Product, double[] Stock, double[] Lost, double[] Returned, IReadOnlyList<PlannedOrder> Orders)
+    StockProjection Product, double[] Stock, double[] Unmet, double[] Returned, IReadOnlyList<PlannedOrder> Orders)
 {
     /// <summary>The smallest demand that matters: it rounds to one unit.</summary>
     public const double MinUnits = 0.5;
 
     private const int ShortageDays = 28;
+
+    /// <summary>The demand of each day that finds no stock and does not wait for it.</summary>
+    public double[] Lost { get; } = Product.DemandWaits ? new double[Unmet.Length] : Unmet;
 
     /// <summary>The first day on which demand finds no stock, or null if the stock lasts.</summary>
     public int? RunsOutDay => FindShortage(0);
@@ -32,7 +35,7 @@ public sealed record StockPath(
 
     /// <summary>Returns the first day of a shortage, ignoring the trickle of demand outside a season.</summary>
     /// <remarks>A slow seller's demand is no trickle while it reaches half of its later mean.</remarks>
-    public int? FindShortage(int firstDay) => FindShortage(Lost, firstDay);
+    public int? FindShortage(int firstDay) => FindShortage(Unmet, firstDay);
 
     internal static int? FindShortage(double[] lost, int firstDay)
     {

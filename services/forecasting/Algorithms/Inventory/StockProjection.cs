@@ -5,7 +5,7 @@ namespace Ecom.Forecasting.Algorithms.Inventory;
 /// <summary>Projects a product's stock day by day, and derives the orders that it needs.</summary>
 /// <remarks>
 /// Day 0 is today. A delivery arrives before the sales of its day and serves back-orders first. Demand that finds no
-/// stock is lost, and so brings no returns.
+/// stock is lost, unless it can wait as back-orders. Either way no returns are expected from it.
 /// </remarks>
 /// <param name="Outlook">The expected demand from today.</param>
 /// <param name="Policy">The policy. With a last period, the product is ordered only once.</param>
@@ -16,6 +16,9 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
 
     /// <summary>The units owed to customers.</summary>
     public double BackOrders { get; init; }
+
+    /// <summary>Whether customers can order while there is no stock.</summary>
+    public bool AllowsBackOrders { get; init; }
 
     /// <summary>The open orders. Those with a negative day arrive today.</summary>
     public IReadOnlyList<StockDelivery> Deliveries { get; init; } = [];
@@ -54,6 +57,9 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
     /// <summary>Whether an order that is placed today is allowed and arrives before the sale ends.</summary>
     public bool CanReplenish => CanOrder && GetArrival(0) < EndDay;
 
+    /// <summary>Whether demand that finds no stock waits for a delivery, which needs one to be possible.</summary>
+    public bool DemandWaits => AllowsBackOrders && CanReplenish;
+
     /// <summary>Returns the day on which an order arrives.</summary>
     public int GetArrival(int orderDay) => Calendar.GetArrival(orderDay, Policy.LeadTime);
 
@@ -87,7 +93,7 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
     private StockPath Run(int days, bool reorders)
     {
         var (rule, shelf) = (new ReorderRule(this), new Shelf(this, days));
-        var (stock, lost, orders) = (new double[days], new double[days], new List<PlannedOrder>());
+        var (stock, unmet, orders) = (new double[days], new double[days], new List<PlannedOrder>());
         var reviewDay = 0;
         for (var day = 0; day < days; day++)
         {
@@ -103,11 +109,11 @@ public sealed record StockProjection(DemandOutlook Outlook, StockPolicyOptions P
                 }
             }
 
-            lost[day] = shelf.Advance(day);
+            unmet[day] = shelf.Advance(day);
             stock[day] = shelf.Net;
         }
 
-        return new StockPath(this, stock, lost, shelf.Returns[..days], orders);
+        return new StockPath(this, stock, unmet, shelf.Returns[..days], orders);
     }
 }
 

@@ -175,6 +175,18 @@ public sealed class StockProjectionTests
     private static ReturnOutlook HalfAfterTenDays(double due) =>
         new([.. new double[10], 0.5], [.. Enumerable.Repeat(due, 10)], 0);
 
+    [Theory]
+    [InlineData(10, true, 220)]
+    [InlineData(10, false, 0)]
+    [InlineData(0.001, true, 0)]
+    public void Demand_waits_for_a_delivery_that_is_possible(float daily, bool canOrder, int quantity)
+    {
+        var product = Create(demand: _ => daily) with { AllowsBackOrders = true, CanOrder = canOrder };
+
+        Assert.Equal(quantity, product.GetOrder().Quantity);
+        Assert.Equal(canOrder, product.Project(30).UnavoidableLoss == 0);
+    }
+
     private static StockProjection Create(int leadTime = 7, Func<int, float>? demand = null, double uncertainty = 0) =>
         new(
             new([.. Enumerable.Range(0, 600).Select(demand ?? (_ => 10))], uncertainty, uncertainty / 25, 0),
